@@ -13,7 +13,6 @@ mod compare;
 mod document;
 pub mod drafts;
 pub mod examples;
-mod file_kind;
 mod first_minute;
 mod form_edit;
 mod forms;
@@ -53,6 +52,7 @@ mod visit;
 pub(crate) use crate::dynamo::crdt::DataType;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::lesson::Rule;
+pub(crate) use crate::load::decode_fragment;
 pub(crate) use crate::scenario::format::MoveWord;
 pub use crate::scene::StageView as PageView;
 #[cfg(target_arch = "wasm32")]
@@ -63,7 +63,6 @@ pub(crate) use actions::updates::usual_item;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use compare::{ComparePanel, CompareState};
 pub use drafts::Draft;
-pub(crate) use file_kind::FileKind;
 pub use forms::cluster::ClusterDraft;
 pub use forms::link::LinkDraft;
 pub use forms::partition::PartitionDraft;
@@ -90,11 +89,8 @@ pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use runs::earlier::{EarlierRun, EarlierRuns};
-#[cfg(target_arch = "wasm32")]
-pub(crate) use runs::figure::full_page_link;
-pub(crate) use runs::hand_written::decode_fragment;
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) use runs::hand_written::{ReadLink, read_link};
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use runs::figure::opens_figure;
 pub use runs::open::opens_lessons;
 pub use shortcuts::KeyChoice;
 pub use state::export::{ExportChoice, ExportedFile};

@@ -10,6 +10,8 @@ mod marks;
 mod needs;
 mod notes;
 mod output;
+#[cfg(test)]
+mod play_counts;
 mod risks;
 mod run;
 mod scale;
@@ -129,7 +131,12 @@ pub fn main() -> ExitCode {
     if serve::is_implied() {
         return serve::serve("", &serve::Options::default()).print();
     }
-    let answer = match Arguments::parse().command {
+    perform(Arguments::parse().command).map_or_else(|code| code, CommandOutput::print)
+}
+
+/// Runs a command. One that prints as it goes returns only its exit code.
+fn perform(command: CliCommand) -> Result<CommandOutput, ExitCode> {
+    Ok(match command {
         CliCommand::Serve(options) => serve::serve("", &options),
         CliCommand::Open { file, options } => serve::open(&file, &options),
         CliCommand::Run { file, json, until } => run::run(&file, json, until),
@@ -145,14 +152,13 @@ pub fn main() -> ExitCode {
         CliCommand::Link { file, at, base, for_students } => {
             link::link(&file, at, base.as_deref(), for_students)
         }
-        CliCommand::Marks(options) => return marks::marks(&options),
+        CliCommand::Marks(options) => return Err(marks::marks(&options)),
         CliCommand::Posters => CommandOutput::default().with_json(&Poster::all()),
         CliCommand::Schema => CommandOutput {
             output: format!("{:#}\n", scenario::schema()),
             ..CommandOutput::default()
         },
-    };
-    answer.print()
+    })
 }
 
 /// Runs a file and prints its report, like `run --json`.

@@ -96,6 +96,7 @@ mod homework;
 mod lesson;
 mod limits;
 pub mod link;
+mod load;
 mod notation;
 mod notes;
 #[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]

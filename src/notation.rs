@@ -28,11 +28,10 @@ pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students, is_
 use crate::limits::TEACHER_LINES_MAX;
 use crate::limits::{LINK_SETTINGS_MAX, SCENARIO_BYTES_MAX};
 use crate::scenario::TeacherLine;
-use crate::scenario::{CommandLog, Problem, ProblemKind, Scenario, StoryToSave, json};
+use crate::scenario::{Problem, ProblemKind, Scenario};
 use crate::scene::ValueKind;
 use crate::sim::story::{EVENTS_MAX, PlayedRun, RecordedStep, STEPS_MAX, StepId, Story};
 use crate::sim::world::World;
-use crate::sort::Sorted;
 use crate::text::forms::Form;
 use crate::text::notation as words;
 
@@ -241,45 +240,6 @@ impl Reading {
         self.story.truncate(self.lines.len());
         self.story.play(2 * EVENTS_MAX)
     }
-
-    /// Plays the parsed steps, and returns them as [`Self::file_of`] does.
-    pub fn file(&mut self, text: Option<&str>) -> String {
-        let run = self.play();
-        self.file_of(&run, text)
-    }
-
-    /// Returns the played steps as a scenario file. Each skipped step gets a warning. The file keeps `text`, if it's given.
-    pub fn file_of(&mut self, run: &PlayedRun, text: Option<&str>) -> String {
-        let (run, played) = (&run.history, &run.played);
-        for (line, reason) in self.lines.iter().zip(skip_reasons(run, played)) {
-            if let Some(reason) = reason {
-                self.remarks.warn(*line, words::skipped(&reason));
-            }
-        }
-        self.remarks.0.order_by_key(Problem::line);
-        let story = StoryToSave {
-            played,
-            first_system: None,
-            more_nodes: None,
-            node_rules: None,
-            part: None,
-            text,
-        };
-        let file = CommandLog::of(run).until(played.ends_at).file_with(&self.scenario, Some(story));
-        json::or_panic(json::compact(&file))
-    }
-}
-
-/// Converts a story to a scenario file. Returns the file and its warnings, or else all errors.
-pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>> {
-    let mut reading = read(text);
-    if reading.remarks.first_error().is_none() {
-        let file = reading.file(None);
-        if reading.remarks.first_error().is_none() {
-            return Ok((file, reading.remarks.0));
-        }
-    }
-    Err(reading.remarks.errors().cloned().collect())
 }
 
 /// Decodes the text in a link's `story=`. An address can't hold unescaped line breaks or spaces, so a semicolon may stand

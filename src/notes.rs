@@ -1,10 +1,9 @@
 //! Course notes: ordinary Markdown, in which a code block marked `story` holds a story (docs/reference/notes.md).
 //!
-//! `outline` finds the blocks, `figures` names and draws them, and `publish` writes the Markdown that has the figures.
+//! `load::outline` finds the blocks, `figures` names and draws them, and `publish` writes the Markdown that has the figures.
 //! `stamps` lets the program recognize what it wrote.
 
 mod figures;
-mod outline;
 #[cfg(not(target_arch = "wasm32"))]
 mod publish;
 #[cfg(not(target_arch = "wasm32"))]
@@ -13,21 +12,20 @@ mod stamps;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use {
     figures::commented_svg,
-    outline::only_story,
     publish::{Edition, Figure, Published, picture_prefix, publish},
     stamps::{MarkdownStamp, PictureStamp},
 };
 
 pub(crate) use figures::FigureZip;
 
+use crate::export::FigureWidth;
 use crate::limits::{NOTES_BYTES_MAX, NOTES_STORIES_MAX};
-use crate::notation::{self, Reading};
-use crate::question::{Review, Solver};
-use crate::scenario::{Problem, ProblemKind};
+use crate::load::outline::{Block, Outline};
+use crate::load::{self, TypedWords};
+use crate::scenario::Problem;
 use crate::sort::Sorted;
 use crate::text::notes as words;
-use figures::Stems;
-use outline::{Block, Outline};
+use figures::{Illustration, Stems};
 use std::ops::Range;
 
 /// Course notes whose stories have no mistakes.
@@ -53,38 +51,36 @@ pub(crate) struct NotedStory {
     /// Its picture's file name, without an extension. No other story has the same.
     stem: String,
     block: Block,
+    /// Its figure, or why that doesn't fit. Only [`Notes::illustrate`] draws it.
+    figure: Option<Result<Illustration, Problem>>,
 }
 
-/// Returns true if the text has a code block marked `story`. Only a text with such a fence is parsed as Markdown.
-pub(crate) fn has_story(text: &str) -> bool {
-    outline::has_story_fence(text) && !Outline::of(text).blocks.is_empty()
-}
-
-/// Answers the questions of a story without errors. If `tries_seeds`, it refuses an answer that depends on the seed.
-pub(crate) fn review(reading: &mut Reading, tries_seeds: bool) -> Review {
-    if reading.scenario.lines().is_empty() {
-        return Review::default();
-    }
-    let run = reading.play();
-    let mut review = reading.review(&Solver::of(&run));
-    if tries_seeds {
-        review.refuse_luck(&reading.story, reading.scenario.lines());
-    }
-    review
+/// What happens to each story while its run is at hand. The runs of long notes would be too large to keep.
+#[derive(Clone, Copy, Default)]
+struct Treatment {
+    /// Whether to refuse an answer that depends on the seed.
+    tries_seeds: bool,
+    figure_width: Option<FigureWidth>,
 }
 
 impl Notes {
     /// Reads notes and plays their stories. Returns every mistake with its line in `text`.
     pub fn read(text: &str) -> Result<Self, Vec<Problem>> {
-        Self::play(text, false)
+        Self::play(text, Treatment::default())
     }
 
     /// Works like [`Self::read`], and also refuses an answer that depends on the seed.
     pub fn check(text: &str) -> Result<Self, Vec<Problem>> {
-        Self::play(text, true)
+        Self::play(text, Treatment { tries_seeds: true, figure_width: None })
     }
 
-    fn play(text: &str, tries_seeds: bool) -> Result<Self, Vec<Problem>> {
+    /// Works like [`Self::check`], and also draws each story.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn illustrate(text: &str, width: FigureWidth) -> Result<Self, Vec<Problem>> {
+        Self::play(text, Treatment { tries_seeds: true, figure_width: Some(width) })
+    }
+
+    fn play(text: &str, treatment: Treatment) -> Result<Self, Vec<Problem>> {
         if text.len() > NOTES_BYTES_MAX as usize {
             return Err(vec![Problem::without_place(words::too_large(NOTES_BYTES_MAX))]);
         }
@@ -98,7 +94,7 @@ impl Notes {
         }
         let (mut stories, mut stems) = (Vec::new(), Stems::default());
         for block in blocks {
-            match NotedStory::read(block, tries_seeds, &mut stems, &mut warnings) {
+            match NotedStory::read(block, treatment, &mut stems, &mut warnings) {
                 Ok(story) => stories.push(story),
                 Err(found) => errors.extend(found),
             }
@@ -112,61 +108,34 @@ impl Notes {
 impl NotedStory {
     fn read(
         mut block: Block,
-        tries_seeds: bool,
+        treatment: Treatment,
         stems: &mut Stems,
         warnings: &mut Vec<Problem>,
     ) -> Result<Self, Vec<Problem>> {
         if let Some(fault) = block.fault() {
             return Err(vec![fault]);
         }
-        let text = std::mem::take(&mut block.text);
-        let mut reading = notation::read(&text);
-        let mut file = String::new();
-        if reading.remarks.first_error().is_none() {
-            file = reading.file(Some(&text));
-        }
-        // Playing can add an error.
-        if reading.remarks.first_error().is_some() {
-            return Err(reading.remarks.errors().map(|it| block.placed(it)).collect());
-        }
-        let review = review(&mut reading, tries_seeds);
-        let faults = reading.faults(&review);
+        let story = load::story(&std::mem::take(&mut block.text));
+        let placed = |all: &[Problem]| Vec::from_iter(all.iter().map(|it| block.placed(it)));
+        story.check().map_err(|it| placed(&it))?;
+        let review = story.review(treatment.tries_seeds);
+        let faults = story.reading.faults(&review);
         if !faults.is_empty() {
-            return Err(faults.iter().map(|it| block.placed(it)).collect());
+            return Err(placed(&faults));
         }
-        warnings.extend(reading.remarks.0.iter().map(|it| block.placed(it)));
-        let (own, caption) = (reading.scenario.title().trim(), reading.scenario.caption());
+        warnings.extend(placed(&story.remarks()));
+        let scenario = &story.reading.scenario;
+        let (own, caption) = (scenario.title().trim(), scenario.caption());
         Ok(Self {
             title: if own.is_empty() { &block.heading } else { own }.to_owned(),
-            text,
-            file,
+            text: story.text.clone(),
+            file: story.json(TypedWords::Kept),
             has_answers: !review.questions.is_empty(),
             stem: stems.pick(&[own, caption.unwrap_or_default(), &block.heading]),
+            figure: treatment
+                .figure_width
+                .map(|width| Illustration::of(story, width).map_err(|why| block.error(why))),
             block,
         })
-    }
-}
-
-impl Block {
-    /// Returns an error on the line of the opening fence.
-    fn error(&self, sentence: impl Into<String>) -> Problem {
-        Problem::on_line(ProblemKind::Error, self.line, sentence)
-    }
-
-    /// Moves a problem from its line in the story to its line in the Markdown file.
-    fn placed(&self, problem: &Problem) -> Problem {
-        Problem::on_line(problem.kind(), self.line + problem.line(), problem.sentence())
-    }
-
-    /// Says what is wrong with the block itself.
-    fn fault(&self) -> Option<Problem> {
-        // A story ignores fences and headings, so it would swallow the next one in silence.
-        if !self.is_closed || self.text.lines().any(outline::opens_story) {
-            Some(self.error(words::UNCLOSED))
-        } else if self.text.trim().is_empty() {
-            Some(self.error(words::EMPTY))
-        } else {
-            None
-        }
     }
 }

@@ -6,7 +6,7 @@ mod reply;
 
 pub use reply::{Reply, Sibling};
 
-use crate::notation;
+use crate::load::{self, TypedWords};
 use crate::scenario::{self, LiveScript, Problem, unknown};
 use crate::sim::names::composed;
 use crate::text::run as words;
@@ -78,8 +78,10 @@ impl Run {
     /// # Ok::<(), quorumscope::scenario::Problem>(())
     /// ```
     pub fn from_story(text: &str) -> Result<Self, Problem> {
-        let (file, warnings) = notation::to_file(text).map_err(|mut errors| errors.remove(0))?;
-        let script = LiveScript::start(scenario::parse(&file)?.with_warnings(warnings))?;
+        let story = load::story(text);
+        story.check().map_err(|mut errors| errors.remove(0))?;
+        let scenario = story.scenario(TypedWords::Dropped)?.with_warnings(story.remarks());
+        let script = LiveScript::after(scenario, story.run);
         Ok(Self { script, connections: BTreeMap::new() })
     }
 }

@@ -53,7 +53,7 @@ pub(crate) use format::story::LecturePart;
 pub(crate) use format::{LineLabel, TeacherLine};
 pub(crate) use place::Place;
 pub use play::{CheckedExpectation, Played, play, play_at_most};
-pub(crate) use play::{LiveScript, Performance, Player, ScriptMoment, play_within};
+pub(crate) use play::{LiveScript, Performance, Player, RunLimits, ScriptMoment, play_within};
 pub use rate::DriftRate;
 pub(crate) use read::{LessonParts, read_as};
 #[cfg(not(target_arch = "wasm32"))]
@@ -209,10 +209,11 @@ pub(crate) fn fields_of(text: &str) -> Option<File> {
     File::deserialize(WrittenValue { text: &json, place: Place::Root, is_strict: false }).ok()
 }
 
-/// Returns true if the file has a non-null top-level field called `name`.
-pub(crate) fn has_field(text: &str, name: &str) -> bool {
-    let text = WrittenText::read(text);
-    text.is_ok_and(|text| text.document().field(name).is_some_and(|value| value != "null"))
+/// Returns the first of `names` that the file has as a top-level field, other than null.
+pub(crate) fn first_field<'n>(text: &str, names: &[&'n str]) -> Option<&'n str> {
+    let text = WrittenText::read(text).ok()?;
+    let has = |name: &&str| text.document().field(name).is_some_and(|value| value != "null");
+    names.iter().copied().find(has)
 }
 
 /// Deserializes `value` as if it appeared under `field` in a file.

@@ -53,6 +53,8 @@ pub struct Model {
     pub(super) outbox: Outbox,
     /// The run that this update asks the browser to store.
     pub(super) to_store: Option<Snapshot>,
+    /// The link to the full page, if the last link opened an embedded figure.
+    pub(super) full_page: Option<String>,
 }
 
 impl Model {
@@ -74,7 +76,13 @@ impl Model {
             desk: Desk::default(),
             outbox: Outbox::default(),
             to_store: None,
+            full_page: None,
         }
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn full_page_link(&self) -> Option<&str> {
+        self.full_page.as_deref()
     }
 
     pub(super) fn player(&mut self) -> RunPlayer<'_> {

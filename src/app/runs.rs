@@ -4,7 +4,6 @@
 pub(super) mod earlier;
 mod export;
 pub(super) mod figure;
-pub(super) mod hand_written;
 pub(super) mod labels;
 pub(super) mod open;
 pub(super) mod place;

@@ -15,7 +15,8 @@ use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
 use crate::app::state::header::Reader;
 use crate::app::time_travel::naming::command_name;
-use crate::app::{FileKind, FileMsg, Keep, LessonMsg, Msg, Request, Tone};
+use crate::app::{FileMsg, Keep, LessonMsg, Msg, Request, Tone};
+use crate::load::FileKind;
 
 use crate::link::{self, Opens, TeachingLink, TeachingPage};
 use crate::scenario::format::File;

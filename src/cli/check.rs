@@ -59,7 +59,7 @@ fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
         if source.is_notes() {
             return Ok((problems_of_notes(&source.text), source));
         }
-        let source = source.converted()?;
+        let source = source.one_run()?;
         Ok((source.problems(seed), source))
     });
     match read {
@@ -84,13 +84,12 @@ fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
 
 /// Lists the errors of course notes, or else their warnings. A figure that doesn't fit is a warning, since `--width` may help.
 fn problems_of_notes(text: &str) -> Vec<Problem> {
-    let notes = match Notes::check(text) {
+    let notes = match Notes::illustrate(text, FigureWidth::default()) {
         Ok(notes) => notes,
         Err(errors) => return errors,
     };
-    let crowded = notes.crowded_figures(FigureWidth::default());
     let warning = |it: &Problem| Problem::on_line(ProblemKind::Warning, it.line(), it.sentence());
-    let mut all = Vec::from_iter(notes.warnings.iter().chain(&crowded).map(warning));
+    let mut all = Vec::from_iter(notes.warnings.iter().chain(notes.crowded_figures()).map(warning));
     all.sort_by_key(Problem::line);
     all
 }

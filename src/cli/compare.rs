@@ -1,11 +1,11 @@
 //! `quorumscope compare`: replays a run's traffic with each R and W, and prints the page's table.
 
 use super::CommandOutput;
-use super::source::{LoadError, Source, Why};
+use super::source::{LoadError, PlayedSource, Why};
 use crate::check::sweep::{Setting, Sweep, Tally};
 use crate::dynamo::quorum::level::Level;
 use crate::projection::compare::table;
-use crate::scenario::{self, LatencyReport};
+use crate::scenario::LatencyReport;
 use crate::scene::{SettingCell, SettingsTable};
 use crate::sim::traffic::Percentiles;
 use crate::text::page::compare as words;
@@ -83,10 +83,8 @@ pub(super) fn compare(options: &Options) -> CommandOutput {
 }
 
 fn swept(file: &str) -> Result<(Sweep, SettingsTable), LoadError> {
-    let source = Source::read(file)?;
-    let parsed = source.scenario()?;
-    let played = scenario::play(&parsed);
-    let refusal = LoadError { name: source.name, why: Why::Unread(words::MANUAL.to_owned()) };
+    let PlayedSource { name, scenario: parsed, played, .. } = PlayedSource::read(file)?;
+    let refusal = LoadError { name, why: Why::Unread(words::MANUAL.to_owned()) };
     let mut sweep = Sweep::new(&played.history).ok_or(refusal)?;
     while !sweep.is_done() {
         sweep.advance(u32::MAX);

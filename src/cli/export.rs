@@ -5,13 +5,13 @@ mod warnings;
 
 use super::CommandOutput;
 use super::output::{OldFile, OutputFile, Replaceable};
-use super::source::Source;
+use super::source::PlayedSource;
 use crate::export::{
     Content, ExportedStep, FORMATS, FigureFile, FigureStyle, FigureWidth, Format, Look, Part,
     Picture, Recording, Refusal, Resvg, Series, SeriesKind, SlideStyle, figure,
 };
 use crate::projection::{Selection, View};
-use crate::scenario::{self, Scenario, parse_time};
+use crate::scenario::{Scenario, parse_time};
 use crate::scene::{KeysChoice, StageView};
 use crate::text::program;
 use crate::time::SimTime;
@@ -90,15 +90,13 @@ fn parse_steps(text: &str) -> Result<StepRange, &'static str> {
 }
 
 pub(super) fn export(options: &Options) -> CommandOutput {
-    let read = Source::read(&options.file).and_then(|source| Ok((source.scenario()?, source)));
-    let (scenario, source) = match read {
-        Ok(read) => read,
+    let source = match PlayedSource::read(&options.file) {
+        Ok(source) => source,
         Err(error) => return error.into(),
     };
     let mut said = CommandOutput::default();
-    let written = output_file(options).and_then(|file| {
-        write(&render(options, &source, &scenario, &mut said.diagnostics)?, file.as_ref())
-    });
+    let written = output_file(options)
+        .and_then(|file| write(&render(options, source, &mut said.diagnostics)?, file.as_ref()));
     match written {
         Ok(()) => said,
         Err(error) => said.unwritten(&*error),
@@ -113,11 +111,10 @@ fn output_file(options: &Options) -> Result<Option<Replaceable<'_>>, Box<dyn Err
 
 fn render(
     options: &Options,
-    source: &Source,
-    scenario: &Scenario,
+    source: PlayedSource,
     diagnostics: &mut String,
 ) -> Result<Vec<u8>, Box<dyn Error>> {
-    let mut history = scenario::play(scenario).history;
+    let (scenario, mut history) = (&source.scenario, source.played.history);
     let end = history.edge_world().now();
     let link = source.link.as_ref().map(|read| &read.link);
     let (time, skipped) = if let Some(StepRange { first, last }) = options.steps {

@@ -50,7 +50,7 @@ fn written(
         let lecture = if for_students { lecture.for_students() } else { lecture };
         (with_time(source.link_to(&lecture)?, at), lecture.has_speaker_notes())
     } else {
-        to_run(&source.converted()?, at, for_students)?
+        to_run(source.one_run()?, at, for_students)?
     };
     let fragment = utf8_percent_encode(&plain, ENCODED);
     let output = match base {
@@ -69,26 +69,25 @@ fn written(
 
 /// Returns the link to a run or a lesson, and whether it has speaker notes.
 fn to_run(
-    source: &Source,
+    source: Source,
     at: Option<SimTime>,
     for_students: bool,
 ) -> Result<(String, bool), LoadError> {
-    source.warn(source.story.as_deref().unwrap_or_default());
-    let scenario = source.scenario()?;
+    source.warn_of_story();
+    let (mut json, is_story) = (source.json().into_owned(), source.story().is_some());
     // Use the page's memory limit so that the fingerprints match.
-    let history = scenario::play_within(&scenario, RUN_BYTES_MAX).history;
+    let history = source.play(RUN_BYTES_MAX)?.played.history;
     let fingerprint = history.fingerprint();
-    let mut json = scenario::as_json(&source.text).unwrap_or_else(|_| source.text.as_str().into());
     let mut has_notes = false;
     if let Some(file) = scenario::fields_of(&json) {
         if for_students {
-            json = json::or_panic(json::compact(&file.for_students())).into();
+            json = json::or_panic(json::compact(&file.for_students()));
         } else {
             has_notes = file.has_speaker_notes();
         }
     }
     // A story is a picture of its end.
-    let at = at.or(source.story.as_ref().map(|_| history.edge_world().now()));
+    let at = at.or(is_story.then(|| history.edge_world().now()));
     Ok((link::write(&without_spaces(&json), at, Some(fingerprint)), has_notes))
 }
 

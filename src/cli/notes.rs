@@ -91,12 +91,12 @@ pub(super) fn notes(options: &Options) -> CommandOutput {
 
 fn published(options: &Options, folder: &Folder<'_>) -> Result<Published, LoadError> {
     let source = Source::read_text(&options.file)?;
-    let notes = Notes::check(&source.text).map_err(|it| source.mistakes(it))?;
+    let notes = Notes::illustrate(&source.text, options.width.unwrap_or_default());
+    let notes = notes.map_err(|it| source.mistakes(it))?;
     source.warn(&notes.warnings);
     let edition = Edition {
         has_answers: options.answers,
         base: options.base.as_deref(),
-        width: options.width.unwrap_or_default(),
         name: &stem_of(&options.output),
         taken: &folder.taken,
         extension: options.to.extension(),

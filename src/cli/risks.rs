@@ -1,9 +1,9 @@
 //! `quorumscope risks`: says what can go wrong with a run's final settings.
 
 use super::CommandOutput;
-use super::source::{LoadError, Source, Why};
+use super::source::{LoadError, PlayedSource, Why};
 use crate::app::risks::RiskReport;
-use crate::scenario::{self, format::File};
+use crate::scenario::format::File;
 use crate::text::page::risks as words;
 use crate::text::program;
 use serde::Serialize;
@@ -41,13 +41,11 @@ pub(super) fn risks(options: &Options) -> CommandOutput {
 }
 
 fn assess(file: &str) -> Result<RiskReport, LoadError> {
-    let source = Source::read(file)?;
-    let scenario = source.scenario()?;
-    let history = scenario::play(&scenario).history;
-    let world = history.edge_world();
+    let PlayedSource { name, scenario, played, .. } = PlayedSource::read(file)?;
+    let world = played.history.edge_world();
     let key = world.first_key().map_or(crate::check::risks::CART_KEY, |it| it);
     RiskReport::begin(&scenario, world, key).map(RiskReport::finished).map_err(|problem| {
-        LoadError { name: source.name, why: Why::Unread(words::not_tried(&problem.to_string())) }
+        LoadError { name, why: Why::Unread(words::not_tried(&problem.to_string())) }
     })
 }
 

@@ -1,10 +1,10 @@
 //! `quorumscope run`: plays a file and reports what happened.
 
 use super::CommandOutput;
-use super::source::{LoadError, Source};
-use crate::app::{FileKind, ReadLink};
+use super::source::{LoadError, PlayedSource, Source};
+use crate::load::ReadLink;
 use crate::projection::whole_log;
-use crate::scenario::{self, CheckedExpectation, Played, Scenario};
+use crate::scenario::{self, CheckedExpectation};
 use crate::scene::Importance;
 use crate::sim::names::isolated;
 use crate::text::log::{left_out, made_by_another_version};
@@ -17,27 +17,25 @@ pub(super) fn run(file: &str, json: bool, until: Option<SimTime>) -> CommandOutp
 }
 
 fn played(file: &str, json: bool, until: Option<SimTime>) -> Result<CommandOutput, LoadError> {
-    let source = Source::read(file)?;
-    let scenario = source.scenario()?;
-    let played = match until {
-        Some(until) => scenario::play_until(&scenario, until),
-        None => scenario::play(&scenario),
+    let source = match until {
+        Some(until) => Source::read(file)?.play_until(until)?,
+        None => PlayedSource::read(file)?,
     };
-    let diagnostics = link_warnings(&source, &played, until.is_some());
+    let (played, diagnostics) = (&source.played, link_warnings(&source, until.is_some()));
     let ended =
         CommandOutput { output: String::new(), diagnostics, code: u8::from(!played.held()) };
     if json {
-        return Ok(ended.with_json(&scenario::report(&played)));
+        return Ok(ended.with_json(&scenario::report(played)));
     }
-    Ok(CommandOutput { output: text_report(&source.text, &scenario, &played) + "\n", ..ended })
+    Ok(CommandOutput { output: text_report(&source) + "\n", ..ended })
 }
 
 /// Returns the page's warnings for the link in `source`. They say that another version of the app made the link, or that
 /// parts were left out. Empty if `source` isn't a link.
-fn link_warnings(source: &Source, played: &Played, is_cut: bool) -> String {
+fn link_warnings(source: &PlayedSource, is_cut: bool) -> String {
     let Some(ReadLink { link, advice, .. }) = &source.link else { return String::new() };
     let mut diagnostics = Vec::new();
-    let own = played.history.fingerprint();
+    let own = source.played.history.fingerprint();
     if !is_cut && link.fingerprint.is_some_and(|made| made != own) {
         diagnostics.push(made_by_another_version().to_owned());
     }
@@ -48,7 +46,7 @@ fn link_warnings(source: &Source, played: &Played, is_cut: bool) -> String {
 }
 
 /// Formats the human-readable report.
-fn text_report(text: &str, scenario: &Scenario, played: &Played) -> String {
+fn text_report(PlayedSource { text, scenario, played, is_lesson, .. }: &PlayedSource) -> String {
     let mut lines = Vec::new();
     lines.extend([scenario.title(), scenario.about()].map(isolated));
     lines.retain(|line| !line.is_empty());
@@ -61,7 +59,7 @@ fn text_report(text: &str, scenario: &Scenario, played: &Played) -> String {
         steps.map(|line| program::happened(&page::time(line.at), &line.text)).collect();
     let is_empty = steps.is_empty();
     lines.extend(steps);
-    if FileKind::of(text) == FileKind::Lesson {
+    if *is_lesson {
         lines.push(program::ONLY_THE_SCRIPT.to_owned());
     } else if is_empty {
         lines.push(program::NOTHING_HAPPENED.to_owned());

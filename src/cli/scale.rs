@@ -2,10 +2,10 @@
 
 use super::CommandOutput;
 use super::compare::aligned;
-use super::source::{LoadError, Source, Why};
+use super::source::{LoadError, PlayedSource, Why};
 use crate::check::scale::{CARTS, SAVED_PERCENT, SIZES, TRIAL_SECONDS};
 use crate::projection::scale::plot;
-use crate::scenario::{self, scale::ScalePlan};
+use crate::scenario::scale::ScalePlan;
 use crate::scene::{ScaleLine, ScalePlot};
 use crate::text::page::scale as words;
 use crate::text::program;
@@ -51,11 +51,9 @@ pub(super) fn scale(options: &Options) -> CommandOutput {
 
 /// Plays the scenario `file`, and returns the scaling plot measured under the settings in force at its end.
 fn measured(file: &str) -> Result<ScalePlot, LoadError> {
-    let source = Source::read(file)?;
-    let parsed = source.scenario()?;
-    let played = scenario::play(&parsed);
+    let PlayedSource { name, scenario: parsed, played, .. } = PlayedSource::read(file)?;
     let plan = ScalePlan::new(&parsed, &played.history.world().cluster().policy)
-        .map_err(|sentence| LoadError { name: source.name, why: Why::Unread(sentence) })?;
+        .map_err(|sentence| LoadError { name, why: Why::Unread(sentence) })?;
     let mut scaling = plan.scaling();
     while !scaling.is_done() {
         scaling.advance(u32::MAX);

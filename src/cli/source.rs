@@ -3,34 +3,47 @@
 use super::needs;
 use crate::app::examples::meant_example;
 use crate::app::lectures::plan::LecturePlan;
-use crate::app::{FileKind, ReadLink, decode_fragment, read_link};
 use crate::lesson;
-use crate::limits::{FILE_BYTES_MAX, LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
+use crate::limits::{FILE_BYTES_MAX, LECTURE_PARTS_MAX, PLAYED_BYTES_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{LinkFault, Opens, TeachingLink, TeachingPage};
-use crate::notation;
-use crate::notes::{self, Notes};
-use crate::scenario::{self, Problem, ProblemKind, Scenario};
+use crate::load::{self, Input, LoadedStory, ReadLink, TypedWords, decode_fragment, outline};
+use crate::notes::Notes;
+use crate::scenario::{self, Played, Player, Problem, ProblemKind, Scenario};
 use crate::sim::names::contained;
 use crate::text::program;
+use crate::time::SimTime;
+use std::borrow::Cow;
 use std::fmt;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read, Write, stdin};
 use std::path::Path;
 
-/// Input text that hasn't been parsed yet.
+/// What a command was given, and where it came from.
 pub(super) struct Source {
     /// The name used in messages.
     pub name: String,
     pub text: String,
+    input: Input,
     /// The link that contained the text, if any.
     pub link: Option<ReadLink>,
-    /// The warnings from a story (steps written as plain text), or `None` if the input wasn't one. For a story, `text`
-    /// holds the scenario made from it.
-    pub story: Option<Vec<Problem>>,
-    /// The story as it was typed, if the input was one.
-    typed: Option<String>,
     /// Whether the file begins with UTF-8's byte order mark, which `text` lacks.
     pub has_byte_order_mark: bool,
+}
+
+/// A source with its run.
+pub(super) struct PlayedSource {
+    pub name: String,
+    pub text: String,
+    pub link: Option<ReadLink>,
+    pub is_lesson: bool,
+    pub scenario: Scenario,
+    pub played: Played,
+}
+
+impl PlayedSource {
+    pub fn read(argument: &str) -> Result<Self, LoadError> {
+        Source::read(argument)?.play(PLAYED_BYTES_MAX)
+    }
 }
 
 /// A failure to load a scenario.
@@ -59,12 +72,15 @@ impl fmt::Display for LoadError {
 }
 
 impl Source {
-    /// Reads the source like [`Self::read_quietly`]. If it's a story (steps written as plain text), also prints its
-    /// warnings.
+    /// Reads one run like [`Self::read_text`], and prints a story's warnings.
     pub fn read(argument: &str) -> Result<Self, LoadError> {
-        let source = Self::read_quietly(argument)?;
-        source.warn(source.story.as_deref().unwrap_or_default());
+        let source = Self::read_text(argument)?.one_run()?;
+        source.warn_of_story();
         Ok(source)
+    }
+
+    pub fn warn_of_story(&self) {
+        self.warn(&self.story().map(LoadedStory::remarks).unwrap_or_default());
     }
 
     /// Prints `problems` as warnings.
@@ -76,26 +92,59 @@ impl Source {
         }
     }
 
-    /// Reads the source like [`Self::read_text`]. If the text is a story (steps written as plain text), plays it and
-    /// converts it to a scenario. Doesn't print the story's warnings.
-    pub fn read_quietly(argument: &str) -> Result<Self, LoadError> {
-        Self::read_text(argument)?.converted()
+    /// Refuses a story with errors, and course notes unless they're one story block and nothing else.
+    pub fn one_run(mut self) -> Result<Self, LoadError> {
+        if self.is_notes() {
+            let text = outline::only_story(&self.text).ok_or_else(|| self.not_one_run())?;
+            self.input = Input::Story(Box::new(load::story(&text)));
+        }
+        self.story().map_or(Ok(()), LoadedStory::check).map_err(|it| self.mistakes(it))?;
+        Ok(self)
     }
 
-    /// Converts a story to a scenario. Refuses course notes, unless they're one story block and nothing else.
-    pub fn converted(self) -> Result<Self, LoadError> {
-        let typed = match FileKind::of(&self.text) {
-            _ if self.link.is_some() => return Ok(self),
-            FileKind::Story => self.text.clone(),
-            FileKind::Notes => notes::only_story(&self.text).ok_or_else(|| self.not_one_run())?,
-            _ => return Ok(self),
-        };
-        let (text, warnings) = notation::to_file(&typed).map_err(|it| self.mistakes(it))?;
-        Ok(Self { text, story: Some(warnings), typed: Some(typed), ..self })
+    pub fn story(&self) -> Option<&LoadedStory> {
+        if let Input::Story(story) = &self.input { Some(story) } else { None }
+    }
+
+    /// A link keeps the text that it has.
+    fn typed_words(&self) -> TypedWords {
+        if self.link.is_some() { TypedWords::Kept } else { TypedWords::Dropped }
+    }
+
+    /// Returns the scenario's file, as JSON that follows the schema if it can be read.
+    pub fn json(&self) -> Cow<'_, str> {
+        match self.story() {
+            Some(story) => story.json(self.typed_words()).into(),
+            None => scenario::as_json(&self.text).unwrap_or_else(|_| self.text.as_str().into()),
+        }
+    }
+
+    /// Plays the script within `bytes_max` of memory. A story has been played already.
+    pub fn play(self, bytes_max: u64) -> Result<PlayedSource, LoadError> {
+        self.play_with(|scenario, story| match story {
+            Some(story) => Player::after(scenario, story.run).played(scenario),
+            None => scenario::play_within(scenario, bytes_max),
+        })
+    }
+
+    pub fn play_until(self, until: SimTime) -> Result<PlayedSource, LoadError> {
+        self.play_with(|scenario, _| scenario::play_until(scenario, until))
+    }
+
+    fn play_with(
+        self,
+        play: impl FnOnce(&Scenario, Option<LoadedStory>) -> Played,
+    ) -> Result<PlayedSource, LoadError> {
+        let scenario = self.scenario()?;
+        let Self { name, text, input, link, .. } = self;
+        let is_lesson = matches!(input, Input::Lesson);
+        let story = if let Input::Story(story) = input { Some(*story) } else { None };
+        let played = play(&scenario, story);
+        Ok(PlayedSource { name, text, link, is_lesson, scenario, played })
     }
 
     pub fn is_notes(&self) -> bool {
-        self.link.is_none() && notes::has_story(&self.text)
+        matches!(self.input, Input::Notes)
     }
 
     /// Returns the error for a command that can't take course notes.
@@ -109,10 +158,7 @@ impl Source {
 
     /// Lists the mistakes in a story's teacher's lines. If `tries_seeds`, an answer that depends on the seed is one.
     pub fn teacher_faults(&self, tries_seeds: bool) -> Vec<Problem> {
-        let Some(typed) = &self.typed else { return Vec::new() };
-        let mut reading = notation::read(typed);
-        let review = notes::review(&mut reading, tries_seeds);
-        reading.faults(&review)
+        self.story().map(|it| it.reading.faults(&it.review(tries_seeds))).unwrap_or_default()
     }
 
     fn lecture_of_notes(&self) -> Result<LecturePlan, LoadError> {
@@ -140,12 +186,15 @@ impl Source {
         Self::of_bytes(argument, File::open(argument).and_then(limited))
     }
 
-    /// Parses the scenario, or returns all its errors.
-    pub fn scenario(&self) -> Result<Scenario, LoadError> {
-        let parsed = scenario::parse(&self.text);
-        // The file's own warnings would point into a text that the user never saw.
-        let parsed =
-            parsed.map(|it| if self.story.is_some() { it.with_warnings(Vec::new()) } else { it });
+    /// Returns the scenario, or all its errors.
+    fn scenario(&self) -> Result<Scenario, LoadError> {
+        let parsed = match &self.input {
+            Input::Story(story) => {
+                return story.scenario(self.typed_words()).map_err(|it| self.mistakes(vec![it]));
+            }
+            Input::Scenario(parsed) => parsed.clone().map(|it| *it),
+            _ => scenario::parse(&self.text),
+        };
         parsed.map_err(|_| {
             if self.is_lecture() {
                 return self.refusal(program::NO_RUN_BUT_A_LECTURE.to_owned());
@@ -157,7 +206,7 @@ impl Source {
     }
 
     pub fn is_lecture(&self) -> bool {
-        FileKind::of(&self.text) == FileKind::Lecture
+        matches!(self.input, Input::Lecture)
     }
 
     /// Returns the lecture that a lecture's file or course notes give, or all their errors.
@@ -190,8 +239,8 @@ impl Source {
 
     /// Returns all problems in line order. Also plays a lesson, using `seed` if given.
     pub fn problems(&self, seed: Option<u64>) -> Vec<Problem> {
-        if let Some(warnings) = &self.story {
-            return in_order([warnings.clone(), self.teacher_faults(true)].concat());
+        if let Some(story) = self.story() {
+            return in_order([story.remarks(), self.teacher_faults(true)].concat());
         }
         if self.is_lecture() {
             return in_order(LecturePlan::check(&self.text, needs::LISTED, seed));
@@ -214,14 +263,8 @@ impl Source {
             return Err(too_large());
         }
         let has_byte_order_mark = bytes.starts_with("\u{feff}".as_bytes());
-        Ok(Self {
-            name: name.to_owned(),
-            text,
-            link: None,
-            story: None,
-            typed: None,
-            has_byte_order_mark,
-        })
+        let input = load::load(&text);
+        Ok(Self { name: name.to_owned(), text, input, link: None, has_byte_order_mark })
     }
 
     fn of_link(argument: &str) -> Result<Self, LoadError> {
@@ -230,16 +273,14 @@ impl Source {
         // A story's comments begin with # too.
         let address = argument.split_once('#').filter(|_| !argument.starts_with("story="));
         let fragment = address.map_or(argument, |(_, fragment)| fragment);
-        let read = read_link(&decode_fragment(fragment)).map_err(refuse)?;
-        let remarks = read.story.as_ref().map(|it| &it.1);
-        if let Some(remarks) = remarks.filter(|it| it.first_error().is_some()) {
-            return Err(LoadError {
-                name: name.to_owned(),
-                why: Why::Faults(remarks.errors().cloned().collect()),
-            });
+        let mut read = load::link(&decode_fragment(fragment)).map_err(refuse)?;
+        if read.problem.is_some() {
+            return Err(refuse(program::NO_RUN_BUT_HOMEWORK.to_owned()));
         }
-        let story = remarks.map(|it| it.0.clone());
-        let typed = read.story.as_ref().map(|it| it.0.clone());
+        if let Some(mut errors) = read.story.as_ref().and_then(|it| it.check().err()) {
+            errors.sort_by_key(Problem::line);
+            return Err(LoadError { name: name.to_owned(), why: Why::Faults(errors) });
+        }
         let text = match &read.link.opens {
             Opens::Run(run) => run.clone(),
             Opens::Example(name) => meant_example(name).map_err(refuse)?.text.to_owned(),
@@ -256,12 +297,12 @@ impl Source {
                 return Err(refuse(LinkFault::NoRun.to_string()));
             }
         };
+        let input = read.story.take().map_or_else(|| load::json(&text), Input::Story);
         Ok(Self {
             name: name.to_owned(),
             text,
+            input,
             link: Some(read),
-            story,
-            typed,
             has_byte_order_mark: false,
         })
     }

@@ -1,10 +1,9 @@
 //! `quorumscope story`: prints a scenario as a story's text.
 
 use super::CommandOutput;
-use super::source::{LoadError, Source};
-use crate::app::FileKind;
+use super::source::{LoadError, PlayedSource, Source};
+use crate::limits::PLAYED_BYTES_MAX;
 use crate::notation::{self, Ending};
-use crate::scenario;
 use crate::text::program::{self, story as words};
 
 pub(super) fn story(file: &str) -> CommandOutput {
@@ -13,9 +12,8 @@ pub(super) fn story(file: &str) -> CommandOutput {
 
 fn printed(file: &str) -> Result<CommandOutput, LoadError> {
     let source = Source::read(file)?;
-    let scenario = source.scenario()?;
     source.warn(&source.teacher_faults(false));
-    let played = scenario::play(&scenario);
+    let PlayedSource { name, is_lesson, scenario, played, .. } = source.play(PLAYED_BYTES_MAX)?;
     let story = scenario.story_of(&played.history);
     let printed = notation::print(&scenario, &played.history, &story, Ending::AsPlayed);
     let expectations = played.checked.iter().filter(|it| it.expected.is_some()).count();
@@ -26,7 +24,7 @@ fn printed(file: &str) -> Result<CommandOutput, LoadError> {
     if expectations > 0 {
         warnings.push(words::omits(&words::expectations(expectations)));
     }
-    if FileKind::of(&source.text) == FileKind::Lesson {
+    if is_lesson {
         warnings.push(words::omits(words::LESSON));
     }
     if scenario.setup().network.is_none() {
@@ -39,6 +37,6 @@ fn printed(file: &str) -> Result<CommandOutput, LoadError> {
         warnings.push(words::PLAYS_DIFFERENTLY.to_owned());
     }
     let diagnostics =
-        warnings.iter().map(|it| format!("{}: {}\n", source.name, program::warning(it))).collect();
+        warnings.iter().map(|it| format!("{name}: {}\n", program::warning(it))).collect();
     Ok(CommandOutput { output: printed.text, diagnostics, code: 0 })
 }

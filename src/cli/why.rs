@@ -1,7 +1,7 @@
 //! `quorumscope why`: prints the headline, the verdicts and the explanation, as the page shows them.
 
 use super::CommandOutput;
-use super::source::{LoadError, Source, Why};
+use super::source::{LoadError, PlayedSource, Why};
 use crate::app::verdicts;
 use crate::check::findings::Findings;
 use crate::check::why::{Inquiry, Question};
@@ -100,15 +100,12 @@ pub(super) fn why(options: &Options) -> CommandOutput {
 }
 
 fn report(options: &Options) -> Result<Report, LoadError> {
-    let source = Source::read(&options.file)?;
-    let played = scenario::play(&source.scenario()?);
-    let at =
-        options.at.or(source.link.and_then(|read| read.link.at).filter(|_| options.op.is_none()));
+    let PlayedSource { name, link, played, .. } = PlayedSource::read(&options.file)?;
+    let at = options.at.or(link.and_then(|read| read.link.at).filter(|_| options.op.is_none()));
     let ledger = Ledger::of(played.history.whole_trace());
     let request =
         options.op.as_deref().map(|id| find_request(&played, &ledger, id, at)).transpose();
-    let request =
-        request.map_err(|sentence| LoadError { name: source.name, why: Why::Unread(sentence) })?;
+    let request = request.map_err(|sentence| LoadError { name, why: Why::Unread(sentence) })?;
     let Played { mut history, ended_at, .. } = played;
     let now = at.map_or(ended_at, |at| at.min(ended_at));
     history.seek_time(now);

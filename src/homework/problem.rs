@@ -3,13 +3,13 @@
 use super::assignment::digest;
 use crate::lesson::Answer;
 use crate::link::{self, TeachingPage};
-use crate::notation::{self, Ending, Reading};
-use crate::question::{Blank, Solution, Solver, StoryMeasure};
+use crate::load::{self, LoadedStory};
+use crate::notation::{self, Ending};
+use crate::question::{Blank, Solution, StoryMeasure};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{Edition, LineLabel, Problem, TeacherLine, json};
 use crate::scene::ReviewRow;
 use crate::sim::history::History;
-use crate::sim::story::PlayedRun;
 use crate::text::page::{self, problem as words};
 use crate::text::question;
 use serde::{Deserialize, Serialize};
@@ -92,25 +92,18 @@ impl StoryProblem {
 
     /// Reads a story that has been set already. Returns every mistake with its line.
     pub fn read(text: &str) -> Result<Self, Vec<Problem>> {
-        Self::solve(text, false)
+        Self::solve(&load::story(text), false)
     }
 
-    /// Reads a story that a teacher wants to set. It also refuses an answer that depends on the seed.
-    pub fn check(text: &str) -> Result<Self, Vec<Problem>> {
-        Self::solve(text, true)
+    /// Takes a story that a teacher wants to set. It also refuses an answer that depends on the seed.
+    pub fn check(story: &LoadedStory) -> Result<Self, Vec<Problem>> {
+        Self::solve(story, true)
     }
 
-    fn solve(text: &str, tries_seeds: bool) -> Result<Self, Vec<Problem>> {
-        let mut reading = notation::read(text);
-        let run = reading.play();
-        if reading.remarks.first_error().is_some() {
-            return Err(reading.remarks.errors().cloned().collect());
-        }
-        let (mut review, lines) = (reading.review(&Solver::of(&run)), reading.scenario.lines());
-        if tries_seeds {
-            review.refuse_luck(&reading.story, lines);
-        }
-        let mut faults = reading.faults(&review);
+    fn solve(story: &LoadedStory, tries_seeds: bool) -> Result<Self, Vec<Problem>> {
+        story.check()?;
+        let (review, lines) = (story.review(tries_seeds), story.reading.scenario.lines());
+        let mut faults = story.reading.faults(&review);
         if faults.is_empty() && review.questions.is_empty() {
             faults.push(Problem::without_place(words::NO_ANSWERS));
         }
@@ -127,10 +120,10 @@ impl StoryProblem {
                 measures,
             })
         });
-        Ok(Self::of(text, &reading, &run, posed.collect()))
+        Ok(Self::of(story, posed.collect()))
     }
 
-    fn of(text: &str, reading: &Reading, run: &PlayedRun, questions: Vec<Posed>) -> Self {
+    fn of(LoadedStory { text, reading, run }: &LoadedStory, questions: Vec<Posed>) -> Self {
         let (run, played) = (&run.history, &run.played);
         let mut other_setup = notation::setup_lines(&reading.scenario, run, played);
         let mut settings = Vec::from_iter(other_setup.remove(0).split(", ").map(str::to_owned));

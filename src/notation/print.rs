@@ -46,6 +46,13 @@ pub(crate) struct Printed {
     pub is_faithful: bool,
 }
 
+impl Printed {
+    /// Returns the text, if it says all that the run does.
+    pub fn into_whole_text(self) -> Option<String> {
+        if self.is_faithful && self.omitted.is_empty() { Some(self.text) } else { None }
+    }
+}
+
 struct Entry<'a> {
     step: &'a RecordedStep,
     /// The index of the step's last command in the run, or `None` if the step was skipped.

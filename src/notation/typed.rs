@@ -2,12 +2,12 @@
 
 use super::print::{Printed, TimedActions, reprint};
 use super::tokens::{Label, has_words, label_of, labeled_line, split_comment};
-use super::{LineResult, Reading, migrated, read, spoken};
+use super::{LineResult, Reading, StoryResults, migrated, read, spoken};
 use crate::question::Solver;
 use crate::scenario::{LineLabel, Scenario};
 use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
 use crate::sim::story::{PlayedStory, STEPS_MAX};
-
 use crate::text::page::story_text::sentence;
 use std::rc::Rc;
 
@@ -88,27 +88,33 @@ impl TypedText {
         Self { text, waiting: Rc::clone(&self.waiting), actions: None }
     }
 
-    /// Returns the text that a saved run keeps, if any.
-    pub fn stored_in(scenario: &Scenario) -> Option<Self> {
+    /// Returns the text that a saved run keeps, if any. `run` and `played` are that run and its steps.
+    pub fn stored_in(scenario: &Scenario, run: &History, played: &PlayedStory) -> Option<Self> {
         let (text, edition) = scenario.typed_text()?;
-        Some(Self::read(&migrated(text, edition)))
-    }
-
-    #[inline(never)]
-    pub fn read(text: &str) -> Self {
-        let mut reading = read(text);
-        let run = reading.play();
-        Self::of_played(text, &reading, &Solver::of(&run))
+        let text = migrated(text, edition);
+        let mut reading = read(&text);
+        if reading.lines.len() != played.steps.len() {
+            // A step may have taken too long, which only playing it shows.
+            let own = reading.play();
+            return Some(Self::of_played(&text, &reading, &Solver::of(&own)));
+        }
+        let results =
+            || reading.results(&Solver { run, played, ledger: &Ledger::of(run.whole_trace()) });
+        Some(Self::without_results(&text, &reading, &results))
     }
 
     /// Keeps `text`, which was read as `reading`. `solver` has the run that this gave.
     pub fn of_played(text: &str, reading: &Reading, solver: &Solver<'_>) -> Self {
+        Self::without_results(text, reading, &|| reading.results(solver)).played_as(solver.run)
+    }
+
+    fn without_results(text: &str, reading: &Reading, results: &dyn Fn() -> StoryResults) -> Self {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let mut printed = ResultComments::default();
         if text.split('\n').any(|line| !split_comment(line).1.is_empty()) {
-            printed.find(&text, &reading.line_results(&reading.results(solver)));
+            printed.find(&text, &reading.line_results(&results()));
         }
-        Self::new(&text, reading, &printed).played_as(solver.run)
+        Self::new(&text, reading, &printed)
     }
 
     /// Returns the text for `run`. Only the lines that no longer describe the run are rewritten.

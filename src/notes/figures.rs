@@ -1,9 +1,11 @@
 //! Names and draws the figures of course notes.
 
-use super::{NotedStory, Notes};
+use super::Notes;
 use crate::export::{ExportedStep, FigureStyle, FigureWidth, Picture, figure, pack_zip};
+use crate::load::{LoadedStory, TypedWords};
 use crate::projection::{Selection, View};
 use crate::scenario::{self, Problem, Scenario};
+use crate::sim::history::History;
 use crate::sim::names::composed;
 use crate::text::notes as words;
 use crate::time::SimTime;
@@ -71,10 +73,9 @@ pub(crate) fn commented_svg(picture: &Picture, comment: &str) -> Vec<u8> {
 }
 
 impl Notes {
-    /// Lists the stories whose figures don't fit into `width`.
-    pub fn crowded_figures(&self, width: FigureWidth) -> Vec<Problem> {
-        let draw = |story: &NotedStory| story.draw(&story.scenario()?, width);
-        self.stories.iter().filter_map(|it| draw(it).err()).collect()
+    /// Lists the stories whose figures didn't fit.
+    pub fn crowded_figures(&self) -> impl Iterator<Item = &Problem> {
+        self.stories.iter().filter_map(|it| it.figure.as_ref()?.as_ref().err())
     }
 }
 
@@ -90,7 +91,8 @@ impl FigureZip {
     pub fn add(&mut self, run: &Scenario, title: &str, width: FigureWidth) -> Result<(), String> {
         let own = if run.title().trim().is_empty() { "" } else { title };
         let stem = self.stems.pick(&[own, run.caption().unwrap_or_default(), title, run.title()]);
-        self.files.push((format!("{stem}.svg"), commented_svg(&draw(run, width)?.0, MARKER)));
+        let figure = draw(run, scenario::play(run).history, width)?;
+        self.files.push((format!("{stem}.svg"), commented_svg(&figure.picture, MARKER)));
         Ok(())
     }
 
@@ -99,23 +101,28 @@ impl FigureZip {
     }
 }
 
-impl NotedStory {
-    pub(super) fn scenario(&self) -> Result<Scenario, Problem> {
-        scenario::parse(&self.file).map_err(|it| self.block.error(it.sentence()))
-    }
+/// A picture of a run's end.
+#[derive(Clone, Debug)]
+pub(super) struct Illustration {
+    pub picture: Picture,
+    pub end: SimTime,
+    pub caption: Option<String>,
+}
 
-    pub(super) fn draw(
-        &self,
-        scenario: &Scenario,
-        width: FigureWidth,
-    ) -> Result<(Picture, SimTime), Problem> {
-        draw(scenario, width).map_err(|why| self.block.error(why))
+impl Illustration {
+    pub fn of(story: LoadedStory, width: FigureWidth) -> Result<Self, String> {
+        let scenario =
+            story.scenario(TypedWords::Dropped).map_err(|it| it.sentence().to_owned())?;
+        draw(&scenario, story.run.history, width)
     }
 }
 
-/// Draws a run's end, for the key of its last request. Also returns the time of that end.
-fn draw(scenario: &Scenario, width: FigureWidth) -> Result<(Picture, SimTime), String> {
-    let mut history = scenario::play(scenario).history;
+/// Draws the end of `history`, the run of `scenario`, for the key of its last request.
+fn draw(
+    scenario: &Scenario,
+    mut history: History,
+    width: FigureWidth,
+) -> Result<Illustration, String> {
     let time = history.edge_world().now();
     history.seek_time(time);
     let world = history.edge_world();
@@ -125,7 +132,9 @@ fn draw(scenario: &Scenario, width: FigureWidth) -> Result<(Picture, SimTime), S
     let selection = Selection::of_key(&history, key, view);
     let style = FigureStyle { width, caption: scenario.caption(), ..FigureStyle::default() };
     match figure::draw(&View { history: &history, time, selection: &selection }, &style) {
-        Ok(picture) => Ok((picture, time)),
+        Ok(picture) => {
+            Ok(Illustration { picture, end: time, caption: style.caption.map(str::to_owned) })
+        }
         Err(refusal) => {
             let needed = refusal.wider.map(|it| it.0.to_string());
             Err(words::too_narrow(&width.to_string(), needed.as_deref()))

@@ -2,10 +2,10 @@
 
 mod markdown;
 
-use super::figures::{Stems, slug};
+use super::figures::{Illustration, Stems, slug};
 use super::stamps::MarkdownStamp;
 use super::{NotedStory, Notes};
-use crate::export::{FigureWidth, Picture};
+use crate::export::Picture;
 use crate::homework::problem::{Given, Medium, StoryProblem};
 use crate::link;
 use crate::scenario::format::File;
@@ -21,7 +21,6 @@ pub(crate) struct Edition<'a> {
     pub has_answers: bool,
     /// The page's address, for links to live runs.
     pub base: Option<&'a str>,
-    pub width: FigureWidth,
     /// The output's name without its extension. It begins each picture's name, so that several notes can share a folder.
     pub name: &'a str,
     /// The stems of other notes' pictures in that folder.
@@ -52,7 +51,7 @@ pub(crate) fn picture_prefix(name: &str) -> String {
     format!("{}-", slug(name)).trim_start_matches('-').to_owned()
 }
 
-/// Publishes `notes`, which were read from `text`. Fails with every figure that doesn't fit the width.
+/// Publishes `notes`, which [`Notes::illustrate`] read from `text`. Fails with every figure that doesn't fit.
 pub(crate) fn publish(
     text: &str,
     notes: &Notes,
@@ -103,17 +102,17 @@ impl Edition<'_> {
         Ok(all)
     }
 
-    /// Draws a story, and returns the paragraph that shows it.
+    /// Returns a story's picture, and the paragraph that shows it.
     fn figure(&self, story: &NotedStory, stem: &str) -> Result<(String, Picture), Problem> {
-        let scenario = story.scenario()?;
-        let (picture, end) = story.draw(&scenario, self.width)?;
+        let Some(figure) = story.figure.clone() else { unreachable!("the notes are illustrated") };
+        let Illustration { picture, end, caption } = figure?;
         let mut paragraph =
             format!("![{}]({stem}.{})", alternative_text(&picture.title), self.extension);
         if let Some(base) = self.base {
             paragraph = format!("[{paragraph}]({})", address(base, &live_run(story, end)?));
         }
         // pandoc would repeat the alternative text below a picture that has a paragraph to itself.
-        if let Some(caption) = scenario.caption().map(escaped)
+        if let Some(caption) = caption.as_deref().map(escaped)
             && !caption.is_empty()
         {
             paragraph += &format!("{LINE_BREAK}*{caption}*");

@@ -15,7 +15,7 @@ mod trial;
 pub(crate) use live::LiveScript;
 pub use moment::ScriptMoment;
 pub use performance::Performance;
-pub use player::Player;
+pub use player::{Player, RunLimits};
 pub(super) use trial::trial;
 
 use super::compile;
@@ -29,7 +29,7 @@ use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::note::Note;
 use crate::dynamo::value::Value;
-use crate::limits::{PLAYED_BYTES_MAX, RUN_STEPS_MAX};
+use crate::limits::PLAYED_BYTES_MAX;
 use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
@@ -79,22 +79,22 @@ pub fn play(scenario: &Scenario) -> Played {
 
 /// Runs until exactly `until`, skipping any steps that would come later.
 pub fn play_until(scenario: &Scenario, until: SimTime) -> Played {
-    run(scenario, (PLAYED_BYTES_MAX, RUN_STEPS_MAX), Some(until))
+    run(scenario, RunLimits { until: Some(until), ..RunLimits::of_bytes(PLAYED_BYTES_MAX) })
 }
 
 /// Runs the script with a memory limit in bytes.
 pub fn play_within(scenario: &Scenario, bytes_most: u64) -> Played {
-    run(scenario, (bytes_most, RUN_STEPS_MAX), None)
+    run(scenario, RunLimits::of_bytes(bytes_most))
 }
 
 /// Works like [`play`], but ends the run after `steps_most` steps of the simulation. Use it for files that you don't trust
 /// to end soon.
 pub fn play_at_most(scenario: &Scenario, steps_most: u64) -> Played {
-    run(scenario, (PLAYED_BYTES_MAX, steps_most), None)
+    run(scenario, RunLimits { steps: steps_most, ..RunLimits::of_bytes(PLAYED_BYTES_MAX) })
 }
 
-fn run(scenario: &Scenario, most: (u64, u64), until: Option<SimTime>) -> Played {
-    let mut player = Player::new(scenario, most, until);
+fn run(scenario: &Scenario, limits: RunLimits) -> Played {
+    let mut player = Player::new(scenario, limits);
     while !player.go_on(scenario, u64::MAX) {}
     player.played(scenario)
 }

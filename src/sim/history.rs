@@ -29,6 +29,12 @@ pub(crate) use contexts::NamedContexts;
 use excerpt::Excerpt;
 use std::rc::Rc;
 
+#[cfg(test)]
+thread_local! {
+    /// How many runs this thread has begun from a setup. Every play of a story or a script begins one.
+    pub(crate) static RUNS_BEGUN: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
+}
+
 /// A position on a branch, in steps from the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Cursor(pub u64);
@@ -76,6 +82,8 @@ pub struct History {
 impl History {
     /// Starts a run at time zero, with no commands.
     pub fn new(setup: &Setup) -> Self {
+        #[cfg(test)]
+        RUNS_BEGUN.set(RUNS_BEGUN.get() + 1);
         Self::starting_from(Rc::new(World::new(setup)))
     }
 

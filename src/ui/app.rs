@@ -133,8 +133,8 @@ pub(crate) struct App {
     /// Whether the presenter view is on.
     presents: bool,
     notes: Notes,
-    /// The link to the full page. It's set only while the page is an embedded figure.
-    figure: Option<String>,
+    /// Whether the page is an embedded figure.
+    is_figure: bool,
     /// Whether the help dialog has been opened at least once.
     wants_help: bool,
     /// The link currently shown as a QR code.
@@ -176,7 +176,7 @@ impl Component for App {
             current_groups: Vec::new(),
             presents: false,
             notes: Notes::default(),
-            figure: None,
+            is_figure: false,
             wants_help: false,
             code: None,
             shared: None,
@@ -335,7 +335,7 @@ impl App {
         let why_focus = self.why_focus();
         let (requests, changed_run) = app::update_lazily(&mut self.model, msg);
         self.follow_why(why_focus);
-        if let Some(run) = changed_run.filter(|_| self.figure.is_none()) {
+        if let Some(run) = changed_run.filter(|_| !self.is_figure) {
             self.remember_soon(run, context);
         }
         for request in requests {
@@ -361,7 +361,7 @@ impl App {
             // The focused button may disappear along with its message.
             browser::after_event(move || browser::focus_if_lost(near));
         }
-        self.keyboard.rest(self.model.shows_list() || self.figure.is_some());
+        self.keyboard.rest(self.model.shows_list() || self.is_figure);
         self.announce(context);
     }
 
@@ -423,7 +423,7 @@ impl App {
         {
             return self.apply(FirstMinuteMsg::Begin, context);
         }
-        if let Some(text) = fragment.as_ref().filter(|text| app::full_page_link(text).is_some()) {
+        if let Some(text) = fragment.as_ref().filter(|text| app::opens_figure(text)) {
             return self.open(text.clone(), context);
         }
         first_minute::note_visit();
@@ -451,7 +451,7 @@ impl App {
 
     /// Opens a run, paused.
     fn open(&mut self, text: String, context: &Context<Self>) {
-        self.figure = app::full_page_link(&text);
+        self.is_figure = app::opens_figure(&text);
         let shuffle = PracticeMsg::Shuffle(browser::random());
         app::update(&mut self.model, LessonMsg::Practice(shuffle));
         self.apply(FileMsg::OpenText(text), context);

@@ -1,7 +1,7 @@
 //! Which rules a run starts with, by where it comes from.
 
-use crate::app::read_link;
 use crate::link::Opens;
+use crate::load;
 use crate::run::Run;
 use crate::scenario;
 
@@ -13,9 +13,9 @@ fn rounds(file: &str) -> (bool, bool) {
 }
 
 fn file_of(link: &str) -> String {
-    let read = read_link(link).unwrap();
+    let read = load::link(link).unwrap();
     assert!(read.advice.is_empty(), "{link}: {}", read.advice);
-    assert!(read.story.is_none_or(|it| it.1.first_error().is_none()), "{link}");
+    assert!(read.story.is_none_or(|it| it.check().is_ok()), "{link}");
     let Opens::Run(file) = read.link.opens else { panic!("{link} opens no run") };
     file
 }

@@ -1,9 +1,10 @@
 //! Variants of a file that people, editors and chat tools produce. Each gives the same run, and errors point
 //! to the right place in the original text. `docs/reference/scenarios.md` lists the variants.
 
-use crate::app::{FileKind, FileMsg, Model, Tone, update};
+use crate::app::{FileMsg, Model, Tone, update};
 use crate::effort;
 use crate::lesson;
+use crate::load::FileKind;
 use crate::scenario::{self, ProblemKind};
 use crate::tests::it::composed;
 use crate::tests::it::file_tokens::{self as tokens, Token};

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const SHARED: [&str; 3] = ["checked", "effort", "sort"];
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 24] = [
+const LAYERS: [(&str, &[&str]); 25] = [
     ("checked", &[]),
     ("sort", &[]),
     ("time", &[]),
@@ -26,6 +26,7 @@ const LAYERS: [(&str, &[&str]); 24] = [
         "notation",
         &["time", "limits", "dynamo", "sim", "check", "scenario", "scene", "text", "question"],
     ),
+    ("load", &["limits", "link", "sim", "scenario", "scene", "text", "question", "notation"]),
     ("projection", &["time", "limits", "dynamo", "sim", "check", "scene", "text"]),
     ("export", &["time", "dynamo", "sim", "scene", "text", "projection"]),
     (
@@ -38,6 +39,7 @@ const LAYERS: [(&str, &[&str]); 24] = [
             "scenario",
             "text",
             "notation",
+            "load",
             "projection",
             "export",
         ],
@@ -56,6 +58,7 @@ const LAYERS: [(&str, &[&str]); 24] = [
             "text",
             "question",
             "notation",
+            "load",
             "projection",
             "export",
         ],
@@ -71,6 +74,7 @@ const LAYERS: [(&str, &[&str]); 24] = [
             "text",
             "question",
             "notation",
+            "load",
             "projection",
             "export",
             "homework",
@@ -91,6 +95,7 @@ const LAYERS: [(&str, &[&str]); 24] = [
             "text",
             "projection",
             "notation",
+            "load",
             "export",
             "question",
             "homework",
@@ -112,6 +117,7 @@ const LAYERS: [(&str, &[&str]); 24] = [
             "text",
             "projection",
             "notation",
+            "load",
             "export",
             "question",
             "homework",

@@ -326,7 +326,7 @@ fn a_script_that_is_played_in_pieces_is_the_same_run() {
     for path in files_of("tests/scenarios").iter().step_by(3) {
         let scenario = parsed(&read(path));
         let whole = scenario::play(&scenario);
-        let mut player = Player::new(&scenario, (48 << 20, u64::MAX), None);
+        let mut player = Player::new(&scenario, scenario::RunLimits::of_bytes(48 << 20));
         while !player.go_on(&scenario, 7) {}
         let pieces = player.played(&scenario);
         let findings = |played: &scenario::Played| -> Vec<(usize, bool, String)> {

@@ -2,6 +2,7 @@
 
 use crate::homework::problem::StoryProblem;
 use crate::lesson::Answer;
+use crate::load::{self, TypedWords};
 use crate::notation::{self, Ending};
 use crate::scenario;
 use crate::sim::random::{Stream, StreamPurpose};
@@ -17,8 +18,14 @@ fn answers(story: &str) -> Vec<Result<Answer, String>> {
     questions.into_iter().map(|it| it.solution.map(|it| it.right.answer)).collect()
 }
 
+fn file_of(text: &str) -> String {
+    let story = load::story(text);
+    story.check().expect("a story");
+    story.json(TypedWords::Dropped)
+}
+
 fn report(story: &str) -> Value {
-    let scenario = scenario::parse(&notation::to_file(story).expect("a story").0).expect("a file");
+    let scenario = scenario::parse(&file_of(story)).expect("a file");
     serde_json::to_value(scenario::report(&scenario::play(&scenario))).expect("a report")
 }
 
@@ -226,7 +233,7 @@ fn a_question_that_could_be_marked_wrongly_is_refused_on_its_line() {
         ("Alice puts 1\n>Ask:\nAnswer: the smallest R", "words"),
     ] {
         let line = story.lines().position(|it| it.starts_with('>')).expect("a mark") + 1;
-        let faults = StoryProblem::check(&story.replace('>', "")).expect_err(story);
+        let faults = StoryProblem::check(&load::story(&story.replace('>', ""))).expect_err(story);
         assert_eq!(
             Vec::from_iter(faults.iter().map(|it| it.line())),
             [line],
@@ -249,8 +256,7 @@ fn the_teachers_lines_change_no_fingerprint_and_survive_a_file_and_printing() {
             }));
         let spoken = format!("{}\n{}", story.setup, spoken.join("\n"));
         assert_eq!(report(&plain)["fingerprint"], report(&spoken)["fingerprint"]);
-        let scenario =
-            scenario::parse(&notation::to_file(&spoken).expect("a story").0).expect("a file");
+        let scenario = scenario::parse(&file_of(&spoken)).expect("a file");
         let run = scenario::play(&scenario).history;
         let printed = notation::print(&scenario, &run, &scenario.story_of(&run), Ending::AsPlayed);
         let kept = scenario.lines().iter().filter(|it| it.text == words);
@@ -266,9 +272,7 @@ fn the_teachers_lines_change_no_fingerprint_and_survive_a_file_and_printing() {
 
 #[test]
 fn a_printed_story_has_each_answer_as_a_comment() {
-    let file = notation::to_file(&format!("{FIGURE_3}Ask: ?\nAnswer: the clock of D2"))
-        .expect("a story")
-        .0;
+    let file = file_of(&format!("{FIGURE_3}Ask: ?\nAnswer: the clock of D2"));
     let scenario = scenario::parse(&file).expect("a file");
     let run = scenario::play(&scenario).history;
     let text = notation::print(&scenario, &run, &scenario.story_of(&run), Ending::AsPlayed).text;

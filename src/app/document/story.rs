@@ -122,7 +122,7 @@ impl Document {
         (header.more_nodes, header.part) = (read.more_nodes, read.part.map(Rc::new));
         // A story's link brings its text along, already played.
         if header.text.is_none() {
-            header.text = TypedText::stored_in(self.header.scenario());
+            header.text = TypedText::stored_in(self.header.scenario(), &self.history, &played);
         }
         header.node_rules = read.node_rules;
         header.setup.names.actors.clone_from(&played.story.setup.names.actors);

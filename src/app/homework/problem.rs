@@ -2,12 +2,11 @@
 
 use super::state::Homework;
 use super::task::Task;
-use crate::app::FileKind;
 use crate::homework::assignment::SetLesson;
 use crate::homework::problem::{Given, Medium, StoryProblem};
 use crate::homework::work::Answers;
 use crate::lesson::Answer;
-use crate::notation::{self, Ending, TypedText};
+use crate::load::{self, Input};
 use crate::notes::Notes;
 use crate::question::Blank;
 use crate::scenario::{self, Problem};
@@ -48,39 +47,24 @@ pub(in crate::app) fn first_mistakes(mistakes: &[Problem]) -> String {
     Vec::from_iter(mistakes.iter().take(3).map(ToString::to_string)).join(" · ")
 }
 
-/// Returns a saved run as a story's text, or `None` if a story can't say all that it does.
-pub(in crate::app) fn story_in(file: &str) -> Option<String> {
-    let scenario = scenario::parse(file).ok()?;
-    let run = crate::app::state::run::played(&scenario);
-    let played = scenario.story_of(&run);
-    let printed = match TypedText::stored_in(&scenario) {
-        Some(typed) => typed.for_run(&scenario, &run, &played),
-        None => notation::print(&scenario, &run, &played, Ending::ForEditing),
-    };
-    if printed.is_faithful && printed.omitted.is_empty() { Some(printed.text) } else { None }
-}
-
 /// Returns the link that opens the story `text` as a problem.
-pub(in crate::app) fn problem_link(text: Option<String>) -> Result<String, String> {
-    let problem =
-        StoryProblem::check(&text.ok_or(words::NOT_A_STORY)?).map_err(|it| first_mistakes(&it))?;
-    Ok(problem.link())
+pub(in crate::app) fn problem_link(text: &str) -> Result<String, String> {
+    Ok(StoryProblem::check(&load::story(text)).map_err(|it| first_mistakes(&it))?.link())
 }
 
 /// Reads a file that a teacher adds to an assignment.
 pub(crate) fn parts_in(text: &str) -> Result<Vec<SetLesson>, String> {
-    let story = |text: &str| {
-        let problem = StoryProblem::check(text).map_err(|it| first_mistakes(&it))?;
-        Ok(vec![SetLesson::of_story(&problem, "")])
-    };
-    match FileKind::of(text) {
-        FileKind::Story => story(text),
-        FileKind::Notes => problems_in_notes(text).map_err(|it| first_mistakes(&it)),
-        FileKind::Scenario if scenario::has_field(text, "lines") => {
-            story(&story_in(text).ok_or(words::NOT_A_STORY)?)
+    let story = match load::load(text) {
+        Input::Story(story) => *story,
+        Input::Notes => return problems_in_notes(text).map_err(|it| first_mistakes(&it)),
+        Input::Scenario(scenario) if scenario::first_field(text, &["lines"]).is_some() => {
+            let text = scenario.ok().and_then(|it| load::story_in(&it));
+            load::story(&text.ok_or(words::NOT_A_STORY)?)
         }
-        _ => Ok(vec![SetLesson::of_own(text).map_err(|it| it.to_string())?]),
-    }
+        _ => return Ok(vec![SetLesson::of_own(text).map_err(|it| it.to_string())?]),
+    };
+    let problem = StoryProblem::check(&story).map_err(|it| first_mistakes(&it))?;
+    Ok(vec![SetLesson::of_story(&problem, "")])
 }
 
 fn problems_in_notes(text: &str) -> Result<Vec<SetLesson>, Vec<Problem>> {

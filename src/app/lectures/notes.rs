@@ -3,11 +3,12 @@
 //! The file is read once. From then on the lecture is the only source, so an edit in the page reaches all three.
 
 use super::plan::{LecturePlan, PlanPart, Source};
-use crate::app::homework::problem::{first_mistakes, story_in};
+use crate::app::homework::problem::first_mistakes;
 use crate::checked::ExpectOrDefault;
 use crate::export::FigureWidth;
 use crate::homework::assignment::{SetLesson, digest};
 use crate::homework::problem::StoryProblem;
+use crate::load;
 use crate::notes::{FigureZip, Notes};
 use crate::scenario::{self, LineLabel};
 use crate::text::page::{problem, teach as words};
@@ -79,9 +80,10 @@ impl LecturePlan {
                 continue;
             }
             let in_part = |why: &str| words::about_part(number, why);
-            let text = story_in(file).ok_or_else(|| in_part(problem::NOT_A_STORY))?;
-            let mut problem =
-                StoryProblem::check(&text).map_err(|it| in_part(&first_mistakes(&it)))?;
+            let text = scenario::parse(file).ok().and_then(|it| load::story_in(&it));
+            let text = text.ok_or_else(|| in_part(problem::NOT_A_STORY))?;
+            let mut problem = StoryProblem::check(&load::story(&text))
+                .map_err(|it| in_part(&first_mistakes(&it)))?;
             // A generated title names the run's steps, which a student mustn't see yet.
             if !part.title.trim().is_empty() && !words::is_default_title(&part.title) {
                 problem.title.clone_from(&part.title);

@@ -3,22 +3,22 @@
 use crate::app::document::Edit;
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
 use crate::app::homework::hand_in_link;
+use crate::app::homework::problem::problem_link;
 use crate::app::lectures::notes::NotesFile;
 use crate::app::lectures::plan::{LecturePlan, Source};
 use crate::app::lectures::state::Slot;
 use crate::app::mode::Mode;
-use crate::app::runs::hand_written::{ReadLink, read_link, read_story};
+use crate::app::runs::figure::full_page_link;
 use crate::app::runs::open::{StopLoading, is_lesson};
 use crate::app::runs::place::{Place, split_stored};
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::run::Opening;
-use crate::app::{FileKind, Model, Msg, Panel, Request, TeachMsg, Tone};
+use crate::app::{Model, Msg, Panel, Request, TeachMsg, Tone};
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
-use crate::notation::TypedText;
-use crate::scenario::LecturePart;
-use crate::scenario::{self, Player};
+use crate::load::{self, Input, LoadedStory, ReadLink, TypedWords};
+use crate::scenario::{self, LecturePart, Player, Problem, RunLimits, Scenario};
 use crate::scene::{KeysChoice, ValueKind};
 use crate::sim::history::History;
 use crate::text::{self, log};
@@ -35,7 +35,7 @@ impl Model {
     /// Opens a link or a saved run, paused. Keeps the current run if the text is invalid.
     pub(in crate::app) fn open_text(&mut self, text: &str) {
         let (place, link) = split_stored(text);
-        self.open_link(read_link(link));
+        self.open_link(load::link(link));
         if let Some(place) = place
             && !self.outbox.notices.has_error()
         {
@@ -47,8 +47,14 @@ impl Model {
         if !read.as_ref().is_ok_and(|read| read.link.opens == Opens::Nothing) {
             self.outbox.notices.dismiss_errors();
         }
-        let ReadLink { mut link, mut advice, values, story, played } = match read {
-            Ok(read) => read,
+        let ReadLink { mut link, mut advice, values, story, .. } = match read {
+            Ok(ReadLink { problem: Some(story), .. }) => {
+                return self.open_link(problem_link(&story).and_then(|it| load::link(&it)));
+            }
+            Ok(read) => {
+                self.full_page = full_page_link(&read);
+                read
+            }
             Err(why) => {
                 self.outbox.notify(Tone::Error, log::not_opened(&why));
                 return;
@@ -58,9 +64,10 @@ impl Model {
             link.left_out.extend(link::listed(&[&format!("preview={preview}")]));
             advice = [&advice, text::page::keys::LINK_ADVICE].join(" ").trim().to_owned();
         }
-        match (played, &link.opens) {
-            (Some(played), Opens::Run(file)) => self.open_played(file, *played, &link),
-            _ => self.open(&link),
+        let remarks = story.as_ref().map(|it| it.remarks());
+        match story {
+            Some(story) => self.open_story(*story, &link),
+            None => self.open(&link),
         }
         let has_failed = link.opens != Opens::Nothing && self.outbox.notices.has_error();
         if let Some(kind) = values
@@ -83,10 +90,10 @@ impl Model {
         if link.view.is_some() && is_lesson(&link.opens) && !has_failed {
             self.outbox.notify(Tone::Warning, text::link::VIEW_IN_LESSON);
         }
-        if let Some((text, remarks)) = story
+        if let Some(remarks) = remarks
             && !has_failed
         {
-            self.story_editor().keep_opened_text(&text, &remarks, link.presents);
+            self.story_editor().show_remarks(&remarks, link.presents);
         }
         self.outbox.requests.extend(link.theme.map(Request::ShowTheme));
         if link.presents {
@@ -102,24 +109,17 @@ impl Model {
             return self.open_text(&link);
         }
         match text {
-            Ok(text) => match FileKind::of(&text) {
-                FileKind::Link => self.open_text(&text),
-                FileKind::Story => self.open_link(read_story("", text.into_owned())),
-                FileKind::Notes => self.update_teach(TeachMsg::OpenNotes(NotesFile {
-                    name: String::new(),
-                    text: text.into_owned(),
-                })),
-                FileKind::Lesson | FileKind::Lecture | FileKind::Scenario => {
-                    self.open_run(&text, &PageLink::to(Opens::Run(String::new())));
-                }
-            },
+            Ok(text) => {
+                let link = PageLink::to(Opens::Run(String::new()));
+                self.open_input(load::load(&text), &text, &link);
+            }
             Err(problem) => self.outbox.notify(Tone::Error, log::not_opened(&problem.to_string())),
         }
     }
 
     fn open(&mut self, link: &PageLink) {
         match &link.opens {
-            Opens::Run(run) => self.open_run(run, link),
+            Opens::Run(run) => self.open_input(load::json(run), run, link),
             Opens::Example(name) => match meant_example(name) {
                 Ok(example) => {
                     let opens = Opens::Example(example.name.to_owned());
@@ -162,25 +162,34 @@ impl Model {
         }
     }
 
-    fn open_run(&mut self, run: &str, link: &PageLink) {
-        match FileKind::of(run) {
-            FileKind::Lesson => self.open_own_lesson(run, link.step.unwrap_or(1), None),
-            FileKind::Lecture => self.open_lecture(LecturePlan::parse(run), 1, link),
-            FileKind::Scenario | FileKind::Link | FileKind::Story | FileKind::Notes => {
-                self.open_scenario(run, link, None)
+    /// Opens `input`, which was loaded from `text`. `link` says how to show a file.
+    fn open_input(&mut self, input: Input, text: &str, link: &PageLink) {
+        match input {
+            Input::Link(read) => self.open_link(read.map(|it| *it)),
+            Input::Story(story) => self.open_link(ReadLink::of_story("", *story)),
+            Input::Scenario(parsed) => self.open_parsed(parsed.map(|it| *it), link, None),
+            Input::Notes => {
+                let file = NotesFile { name: String::new(), text: text.to_owned() };
+                self.update_teach(TeachMsg::OpenNotes(file));
             }
+            Input::Lesson => self.open_own_lesson(text, link.step.unwrap_or(1), None),
+            Input::Lecture => self.open_lecture(LecturePlan::parse(text), 1, link),
         }
     }
 
-    /// Opens the scenario `file`, which was made from `text`, and whose script gives `history`.
-    fn open_played(&mut self, file: &str, (history, text): (History, TypedText), link: &PageLink) {
-        match scenario::parse(file) {
+    fn open_story(&mut self, story: LoadedStory, link: &PageLink) {
+        match story.scenario(TypedWords::Kept) {
             Err(error) => self.outbox.notify(Tone::Error, log::not_opened(&error.to_string())),
             Ok(scenario) => {
-                let history = history.within(RUN_BYTES_MAX).at_most(RUN_STEPS_MAX);
                 let mut header = Header::of(scenario);
-                header.text = Some(text);
-                self.show_played(header, history, link, None, None);
+                header.text = Some(story.typed_text());
+                self.show_played(
+                    header,
+                    story.run.history.at_most(RUN_STEPS_MAX),
+                    link,
+                    None,
+                    None,
+                );
                 self.show_loading();
             }
         }
@@ -192,10 +201,19 @@ impl Model {
         link: &PageLink,
         slot: Option<Rc<Slot>>,
     ) {
-        match scenario::parse(run) {
+        self.open_parsed(scenario::parse(run), link, slot);
+    }
+
+    fn open_parsed(
+        &mut self,
+        parsed: Result<Scenario, Problem>,
+        link: &PageLink,
+        slot: Option<Rc<Slot>>,
+    ) {
+        match parsed {
             Err(error) => self.outbox.notify(Tone::Error, log::not_opened(&error.to_string())),
             Ok(scenario) => {
-                let player = Player::new(&scenario, (RUN_BYTES_MAX, RUN_STEPS_MAX), None);
+                let player = Player::new(&scenario, RunLimits::of_bytes(RUN_BYTES_MAX));
                 let opening =
                     Opening { scenario, player, link: link.clone(), slot, place: None, part: None };
                 self.continue_opening(Box::new(opening), STEPS_AT_ONCE);

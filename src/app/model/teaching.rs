@@ -9,9 +9,9 @@ use crate::app::teach::Teacher;
 use crate::app::teach::desk::Desk;
 
 use crate::app::homework::problem::problem_link;
-use crate::app::runs::hand_written::read_story;
 use crate::app::{Keep, Model, Request, Tone};
 use crate::link::{Opens, PageLink, TeachingLink, TeachingPage as Page};
+use crate::load::{self, ReadLink};
 use crate::scenario::LecturePart;
 use crate::text::page::{homework, problem, teach};
 use std::rc::Rc;
@@ -107,7 +107,7 @@ impl Model {
                     self.show_workbench();
                     // Otherwise the last problem's run would push the user's own out of undo's reach.
                     self.homework.watched.put_away(&mut self.run, &mut self.replaced);
-                    self.open_link(read_story("", text));
+                    self.open_link(ReadLink::of_story("", load::story(&text)));
                     self.homework.note_watched(&self.run);
                 }
             }
@@ -198,7 +198,12 @@ impl Model {
                 self.leave_first_minute();
                 self.teach(|teacher| teacher.update_teach(msg));
             }
-            TeachMsg::ShareProblem => match problem_link(self.run.story_text()) {
+            TeachMsg::ShareProblem => match self
+                .run
+                .story_text()
+                .ok_or(crate::text::page::problem::NOT_A_STORY.to_owned())
+                .and_then(|it| problem_link(&it))
+            {
                 Ok(link) => self.outbox.requests.push(Request::CopyLink(link)),
                 Err(why) => self.outbox.notify(Tone::Error, problem::not_opened(&why)),
             },

@@ -187,7 +187,7 @@ impl OpenRun {
             Some(typed) => typed.for_run(header.scenario(), &run, &played),
             None => notation::print(header.scenario(), &run, &played, notation::Ending::ForEditing),
         };
-        if printed.is_faithful && printed.omitted.is_empty() { Some(printed.text) } else { None }
+        printed.into_whole_text()
     }
 
     /// Returns true if the run's link holds speaker notes or typed comments.

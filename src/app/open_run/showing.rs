@@ -3,7 +3,7 @@
 use super::OpenRun;
 use crate::app::actions::keys::previewable_nodes;
 use crate::app::outbox::Outbox;
-use crate::app::runs::hand_written::with_values;
+use crate::app::runs::open::with_values;
 use crate::app::state::panel::Panel;
 use crate::app::{Offer, Playback, Speed, Tone};
 use crate::check::why::Question;

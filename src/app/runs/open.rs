@@ -1,8 +1,8 @@
 //! Tells what a link opens.
 
-use super::hand_written::{is_story_link, read_link};
-use crate::app::FileKind;
 use crate::link::{Opens, TeachingLink};
+use crate::load::{self, FileKind};
+use crate::scene::ValueKind;
 
 /// Gives up the run that is loading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,14 +10,22 @@ pub(crate) struct StopLoading;
 
 /// Returns true if a link opens a lesson, a practice question, a receipt or the list of lessons.
 pub fn opens_lessons(text: &str) -> bool {
-    !is_story_link(text) && read_link(text).is_ok_and(|read| is_lesson(&read.link.opens))
+    load::is_problem_link(text) || load::link_options(text).is_some_and(|it| is_lesson(&it.opens))
 }
 
 pub(in crate::app) fn is_lesson(opens: &Opens) -> bool {
     match opens {
-        Opens::Run(run) => FileKind::of(run) == FileKind::Lesson,
+        Opens::Run(run) => FileKind::of_json(run) == FileKind::Lesson,
         Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
         Opens::Teaching(TeachingLink { .. }) => true,
         Opens::Example(_) | Opens::Clocks(_) | Opens::History(_) | Opens::Nothing => false,
+    }
+}
+
+/// Adds an option to a link, so that its clients write this kind of value. With `None`, returns the link unchanged.
+pub(in crate::app) fn with_values(link: String, values: Option<ValueKind>) -> String {
+    match values {
+        Some(kind) => format!("values={}&{link}", kind.name()),
+        None => link,
     }
 }

@@ -5,7 +5,9 @@ use crate::app::document::{Description, Edit, Original, Revised};
 use crate::app::state::story_text::{Stamp, StoryText, TextChange, TextPanel, TypedSteps};
 use crate::app::story::{Outline, StoryEditor};
 use crate::app::{Panel, Tone};
-use crate::notation::{Reading, Remarks, TypedText};
+use crate::load;
+use crate::notation::Reading;
+use crate::scenario::{Problem, ProblemKind};
 use crate::scene::{Lock, StageView};
 use crate::text::page::story_text as words;
 use std::rc::Rc;
@@ -52,7 +54,7 @@ impl StoryEditor<'_> {
                 return has_changed;
             }
             TextMsg::Recall(text) => {
-                self.run.apply(Edit::SetText(TypedText::read(&text)), self.outbox);
+                self.run.apply(Edit::SetText(load::story(&text).typed_text()), self.outbox);
                 self.show_text();
                 return true;
             }
@@ -98,24 +100,15 @@ impl StoryEditor<'_> {
             Some(Box::new(StoryText::of(self.run.document.header(), run, &story, lock)));
     }
 
-    /// Keeps the text that came from a link or a file. If a line has an error, it shows the text in the **Text** panel. The
-    /// presenter view and an embedded figure have no panels, so they show a notice instead.
-    pub(in crate::app) fn keep_opened_text(
-        &mut self,
-        text: &str,
-        remarks: &Remarks,
-        presents: bool,
-    ) {
-        let error = remarks.first_error();
+    /// Reports the `remarks` on a story from a link or a file. If a line has an error, it shows the text in the **Text**
+    /// panel. The presenter view and an embedded figure have no panels, so they show a notice instead.
+    pub(in crate::app) fn show_remarks(&mut self, remarks: &[Problem], presents: bool) {
+        let error = remarks.iter().find(|it| it.kind() == ProblemKind::Error);
         let shows_text =
             error.is_some() && !presents && !self.run.selection.is_figure && !self.run.is_opening();
-        // The run's file brings the text along, unless it's too long for one.
-        if !self.run.is_opening() && self.run.document.header().text.is_none() {
-            self.run.apply(Edit::SetText(TypedText::read(text)), self.outbox);
-        }
         if shows_text {
             self.show_text();
-        } else if let Some(first) = error.or(remarks.0.first()) {
+        } else if let Some(first) = error.or(remarks.first()) {
             let tone = if error.is_some() { Tone::Error } else { Tone::Warning };
             self.outbox.notify(tone, words::on_line(first.line(), first.sentence()));
         }

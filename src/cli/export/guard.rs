@@ -1,10 +1,10 @@
 //! What `export` may replace: an earlier log, or a file with its format's extension that isn't anyone's work.
 
-use crate::app::FileKind;
 use crate::cli::output::OldFile;
 use crate::export::is_log;
 use crate::homework::gradebook::Gradebook;
 use crate::homework::inbox::Submission;
+use crate::load::FileKind;
 use crate::scenario::{self, Encoding};
 use crate::text::program::output as words;
 use std::path::Path;
@@ -43,5 +43,5 @@ pub(super) fn check(old: &OldFile<'_>, input: &Path, format: &str) -> Result<(),
 fn is_story(text: &str) -> bool {
     FileKind::of(text) != FileKind::Scenario
         || text.trim_start().starts_with('{')
-        || scenario::has_field(text, "version")
+        || scenario::first_field(text, &["version"]).is_some()
 }

@@ -1,7 +1,8 @@
 //! What earlier runs of `notes` left in the output's folder: which files this run may replace, and which pictures are taken.
 
 use crate::cli::output::{self, OldFile, folder_of};
-use crate::notes::{self, MarkdownStamp, PictureStamp, picture_prefix};
+use crate::load::outline;
+use crate::notes::{MarkdownStamp, PictureStamp, picture_prefix};
 use crate::scenario;
 use crate::text::program::notes as words;
 use std::collections::BTreeSet;
@@ -39,7 +40,7 @@ impl<'a> Folder<'a> {
             let may_clash = theirs.starts_with(&prefix) || prefix.starts_with(&theirs);
             if may_clash
                 && !same_file::is_same_file(other, output).unwrap_or_default()
-                && let Some(text) = text_in(other).filter(|it| !notes::has_story(it))
+                && let Some(text) = text_in(other).filter(|it| !outline::has_story(it))
             {
                 // A file without a stamp is from 0.9, or is prose that borrows a picture.
                 let is_stamped = is_stamped(&text);
@@ -71,7 +72,7 @@ impl<'a> Folder<'a> {
         };
         match MarkdownStamp::read(&text) {
             MarkdownStamp::Intact => Ok(()),
-            _ if notes::has_story(&text) => Err(words::has_stories(self.output)),
+            _ if outline::has_story(&text) => Err(words::has_stories(self.output)),
             MarkdownStamp::Broken => Err(words::edited(self.output)),
             MarkdownStamp::Missing if shows_old_picture() => Ok(()),
             MarkdownStamp::Missing => Err(words::not_our_markdown(self.output)),

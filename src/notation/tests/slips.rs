@@ -244,9 +244,7 @@ fn a_name_in_the_place_of_another_kind_is_noticed() {
         for name in NAMES.into_iter().filter(|it| *it != kind_of(pieces[at])) {
             let mut slipped = pieces.clone();
             slipped[at] = name;
-            let mut reading = read(&lines(&slipped.concat()));
-            reading.file(None);
-            if reading.remarks.0.is_empty() {
+            if crate::load::story(&lines(&slipped.concat())).remarks().is_empty() {
                 unnoticed.push(slipped.concat());
             }
         }

@@ -1,9 +1,9 @@
 //! A script that a program writes one step at a time, while it plays.
 
-use super::Player;
 use super::limit::ended_by;
+use super::{Player, RunLimits};
 use crate::checked::narrow;
-use crate::limits::{PLAYED_BYTES_MAX, RUN_STEPS_MAX, SCRIPT_STEPS_MAX};
+use crate::limits::{PLAYED_BYTES_MAX, SCRIPT_STEPS_MAX};
 use crate::scenario::compiled::{PlannedStep, Scenario, Task, When};
 use crate::scenario::document::WrittenText;
 use crate::scenario::error::{Problem, ProblemKind, Problems, unknown};
@@ -11,6 +11,7 @@ use crate::scenario::expect::Observed;
 use crate::scenario::place::Place;
 use crate::scenario::read::read_step;
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::story::PlayedRun;
 use crate::time::{SimDuration, SimTime};
 
 /// A scenario that has played to the end of its script.
@@ -23,10 +24,15 @@ pub(crate) struct LiveScript {
 impl LiveScript {
     /// Plays the file's own script. Fails if one of its expectations does.
     pub fn start(scenario: Scenario) -> Result<Self, Problem> {
-        let player = Player::new(&scenario, (PLAYED_BYTES_MAX, RUN_STEPS_MAX), None);
+        let player = Player::new(&scenario, RunLimits::of_bytes(PLAYED_BYTES_MAX));
         let mut script = Self { scenario, player };
         script.play_from(0)?;
         Ok(script)
+    }
+
+    /// Goes on from `run`, which `scenario` was saved from.
+    pub fn after(scenario: Scenario, run: PlayedRun) -> Self {
+        Self { player: Player::after(&scenario, run), scenario }
     }
 
     /// Plays a step, written as in a file. An invalid step changes nothing.

@@ -8,11 +8,31 @@ use crate::scenario::compiled::Task;
 use crate::scenario::duration::write_us;
 use crate::scenario::expect::OpIndex;
 use crate::sim::command::Command;
+use crate::sim::history::Logged;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind, place};
 use crate::sim::world::Health;
 
 impl Runner<'_> {
+    /// Gives the warnings of a script that has one step for each command of the finished run.
+    pub(super) fn check_played_commands(&mut self) {
+        use Command::{Deliver, Drop, HandOff, Handle, Replace};
+        for (step, Logged { after, at, command }) in
+            self.history.commands().to_vec().iter().enumerate()
+        {
+            if matches!(**command, Replace(..) | HandOff(..) | Deliver(_) | Drop(_) | Handle(..)) {
+                self.history.seek(*after);
+                self.script.at = *at;
+                self.check_replacement(command, step);
+                self.check_message(command, step);
+                let before = self.history.world().trace_length();
+                self.history.step();
+                self.check_handoff(command, before, step);
+            }
+        }
+        self.history.seek(self.history.edge());
+    }
+
     /// Warns if a handoff had no hints to send. Hints for a former replica go to the current replicas, so
     /// this also checks what was sent after event `since`.
     pub(super) fn check_handoff(&mut self, command: &Command, since: u32, step: usize) {

@@ -205,7 +205,7 @@ impl App {
             self.apply(TextMsg::Pause, context);
         }
         self.remember(context);
-        if !self.model.is_in_first_minute() && self.figure.is_none() {
+        if !self.model.is_in_first_minute() && !self.is_figure {
             keep_place(&self.model.place());
             browser::keep_in_tab(SHOWS_TEXT, if shows_text { "yes" } else { "" });
         }
@@ -219,7 +219,7 @@ impl App {
         if let Some((run, _)) = self.unsaved.take() {
             self.write_run(Some(&run), &run.text(), context);
         }
-        if self.earlier_runs.has_own_run() && self.figure.is_none() {
+        if self.earlier_runs.has_own_run() && !self.is_figure {
             let run = self.model.snapshot();
             if let Some(text) = self.earlier_runs.newer_text(&run, browser::stored(RUN).as_deref())
             {

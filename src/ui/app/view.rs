@@ -21,7 +21,7 @@ impl App {
     pub(super) fn layout(&self) -> Html {
         let page = if let Some(scene) = self.model.first_minute() {
             self.first_minute_page(scene)
-        } else if let Some(full_page) = &self.figure {
+        } else if let Some(full_page) = self.model.full_page_link().filter(|_| self.is_figure) {
             self.figure_page(full_page)
         } else if let Some(view) = self.model.homework() {
             self.list_page(homework(&view, &self.callbacks.link))

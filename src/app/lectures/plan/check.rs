@@ -1,10 +1,10 @@
 //! Finds the problems in every part of a lecture. The page meets them only when it opens that part.
 
 use super::{LecturePlan, Source};
-use crate::app::FileKind;
 use crate::app::examples::meant_example;
 use crate::app::lessons::catalog::Catalog;
 use crate::lesson;
+use crate::load::FileKind;
 use crate::scenario::{self, Place, Problem, ProblemKind};
 use crate::text::page::teach as words;
 
@@ -60,7 +60,7 @@ impl LecturePlan {
 
 /// Works like [`lesson::check`], but refuses a plain scenario.
 fn lesson_problems(text: &str, seed: Option<u64>) -> Vec<Problem> {
-    if FileKind::of(text) == FileKind::Lesson {
+    if FileKind::of_json(text) == FileKind::Lesson {
         return lesson::check(text, seed);
     }
     lesson::parse(text).err().into_iter().collect()

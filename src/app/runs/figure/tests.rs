@@ -1,4 +1,4 @@
-use super::full_page_link;
+use super::opens_figure;
 use crate::app::{ClientMsg, FileMsg, Model, Msg, Request, TimeMsg, ViewMsg, update};
 use crate::link;
 use crate::scene::StageView;
@@ -72,6 +72,12 @@ fn an_embedded_demo_keeps_its_cues_and_a_changed_one_keeps_the_change() {
     update(&mut model, Msg::Client(0, ClientMsg::Get));
     let figure = opened(&shared(&mut model, FileMsg::Embed));
     assert_eq!(figure.history().commands().len(), model.history().commands().len());
+}
+
+fn full_page_link(link: &str) -> Option<String> {
+    let full = opened(link).full_page_link().map(str::to_owned);
+    assert_eq!(opens_figure(link), full.is_some(), "{link}");
+    full
 }
 
 #[test]

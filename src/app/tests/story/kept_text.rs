@@ -188,7 +188,7 @@ fn printed_results_are_not_kept_as_comments() {
 #[test]
 fn a_text_that_was_played_follows_its_run_like_one_that_was_not() {
     let text = "3 nodes\nAlice writes 1 via A\nBob reads via B # ask\n";
-    let known = notation::TypedText::read(text);
+    let known = crate::load::story(text).typed_text();
     let unknown = known.reworded(text.into());
     let changes = [
         ("Bob", "Bob"),

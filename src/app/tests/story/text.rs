@@ -239,8 +239,8 @@ fn a_shared_link_gives_its_story() {
         ("story=Alice%20puts%20a+b", "Alice puts a+b"),
         ("story=Kill+B&present=1&theme=dark", "Kill B"),
     ] {
-        let read = crate::app::read_link(&crate::app::decode_fragment(fragment)).expect("a link");
-        let (text, remarks) = read.story.expect("a story");
-        assert_eq!((text.as_str(), remarks.first_error()), (story, None));
+        let read = crate::load::link(&crate::load::decode_fragment(fragment)).expect("a link");
+        let loaded = read.story.expect("a story");
+        assert_eq!((loaded.text.as_str(), loaded.check()), (story, Ok(())));
     }
 }

@@ -39,11 +39,11 @@ pub(super) fn marks_story(info: &str) -> bool {
 }
 
 /// Returns true if the line is an opening fence marked `story`.
-pub(in crate::notes) fn opens_story(line: &str) -> bool {
+pub(super) fn opens_story(line: &str) -> bool {
     Fence::in_line(line).is_some_and(|it| it.before.trim().is_empty() && marks_story(it.info))
 }
 
 /// Returns true if some line has a fence marked `story`. It doesn't parse the text, so the fence may be quoted.
-pub(in crate::notes) fn has_story_fence(text: &str) -> bool {
+pub(super) fn has_story_fence(text: &str) -> bool {
     text.split(['\n', '\r']).filter_map(Fence::in_line).any(|it| marks_story(it.info))
 }

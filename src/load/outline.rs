@@ -4,12 +4,10 @@ mod fence;
 mod front_matter;
 mod strays;
 
-pub(super) use fence::{has_story_fence, opens_story};
-
 use crate::notation;
 use crate::scenario::{Problem, ProblemKind};
 use crate::text::notes as words;
-use fence::{Fence, LANGUAGE, language, marks_story};
+use fence::{Fence, LANGUAGE, has_story_fence, language, marks_story, opens_story};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 use strays::Region;
@@ -26,7 +24,7 @@ const BOXES: [(&str, &str); 7] = [
 ];
 
 #[derive(Default)]
-pub(super) struct Outline {
+pub(crate) struct Outline {
     pub title: String,
     pub blocks: Vec<Block>,
     /// The stories in HTML comments that have private lines.
@@ -39,7 +37,7 @@ pub(super) struct Outline {
 
 /// A code block marked `story`.
 #[derive(Debug)]
-pub(super) struct Block {
+pub(crate) struct Block {
     /// The bytes from the opening fence to the end of the closing one.
     pub range: Range<usize>,
     /// The line of the opening fence, counted from 1.
@@ -49,6 +47,35 @@ pub(super) struct Block {
     /// The nearest heading above, as plain text.
     pub heading: String,
     pub is_closed: bool,
+}
+
+impl Block {
+    /// Returns an error on the line of the opening fence.
+    pub fn error(&self, sentence: impl Into<String>) -> Problem {
+        Problem::on_line(ProblemKind::Error, self.line, sentence)
+    }
+
+    /// Moves a problem from its line in the story to its line in the Markdown file.
+    pub fn placed(&self, problem: &Problem) -> Problem {
+        Problem::on_line(problem.kind(), self.line + problem.line(), problem.sentence())
+    }
+
+    /// Says what is wrong with the block itself.
+    pub fn fault(&self) -> Option<Problem> {
+        // A story ignores fences and headings, so it would swallow the next one in silence.
+        if !self.is_closed || self.text.lines().any(opens_story) {
+            Some(self.error(words::UNCLOSED))
+        } else if self.text.trim().is_empty() {
+            Some(self.error(words::EMPTY))
+        } else {
+            None
+        }
+    }
+}
+
+/// Returns true if the text has a code block marked `story`. Only a text with such a fence is parsed as Markdown.
+pub(crate) fn has_story(text: &str) -> bool {
+    has_story_fence(text) && !Outline::of(text).blocks.is_empty()
 }
 
 /// Returns the story, if the text is one story block and nothing else. Empty lines above it keep its line numbers.

@@ -1,15 +1,15 @@
 //! Reads links that people write by hand, such as `preset=cassandra&nodes=5&r=1`, and explains their mistakes.
 
-use crate::app::homework::problem::{problem_link, story_in};
+use super::{LoadedStory, TypedWords, story, story_in};
 use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
-use crate::notation::{self, Remarks, TypedText};
-use crate::scenario::{Scenario, Setting};
+use crate::notation;
+use crate::scenario::{self, Scenario, Setting};
 use crate::scene::{PracticeKind, ValueKind};
-use crate::sim::history::History;
 use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::link as words;
+use crate::text::page::problem::NOT_A_STORY;
 use percent_encoding::percent_decode_str;
 
 /// The parts of a link that say how to show a run, and so may follow a story.
@@ -20,11 +20,10 @@ pub(crate) struct ReadLink {
     pub link: PageLink,
     pub advice: String,
     pub values: Option<ValueKind>,
-    /// The text and the parser's remarks on it, if the link holds steps typed as text. The run then stops at the first bad
-    /// line.
-    pub story: Option<(String, Remarks)>,
-    /// That story's run and its text to keep, so that opening it needn't play it again.
-    pub played: Option<Box<(History, TypedText)>>,
+    /// The story that the link holds as text, if it does. `link` then opens that story's file.
+    pub story: Option<Box<LoadedStory>>,
+    /// The story to open as a problem instead, if the link has `problem=1`.
+    pub problem: Option<String>,
 }
 
 /// Splits a link whose last part is `story=TEXT` into the options before that part, and `TEXT`.
@@ -66,33 +65,45 @@ fn gather_options<'a>(before: &str, mut story: &'a str) -> (String, &'a str) {
     (options, story)
 }
 
-/// Returns a link that plays the steps typed in `text`, and opens at their end. `options` is empty, or ends in `&`.
-pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink, String> {
-    let mut reading = notation::read(&text);
-    let run = reading.play();
-    let file = reading.file_of(&run, Some(&text));
-    let mut link = link::read(&format!("{options}run={file}")).map_err(|it| it.to_string())?;
-    link.at.get_or_insert(run.played.ends_at);
-    let read = with_advice(link, Vec::new());
-    let values = read.values.or(Some(reading.values).filter(|_| reading.story.steps().is_empty()));
-    let typed = TypedText::of_played(&text, &reading, &crate::question::Solver::of(&run));
-    Ok(ReadLink {
-        values,
-        story: Some((text, reading.remarks)),
-        played: Some(Box::new((run.history, typed))),
-        ..read
-    })
+impl ReadLink {
+    /// Returns a link that opens `story` at its end. `options` is empty, or ends in `&`.
+    pub fn of_story(options: &str, story: LoadedStory) -> Result<Self, String> {
+        let file = story.json(TypedWords::Kept);
+        let mut link = link::read(&format!("{options}run={file}")).map_err(|it| it.to_string())?;
+        link.at.get_or_insert(story.run.played.ends_at);
+        let (read, reading) = (with_advice(link, Vec::new()), &story.reading);
+        let values = read.values.or(Some(reading.values).filter(|_| reading.lines.is_empty()));
+        Ok(Self { values, story: Some(Box::new(story)), ..read })
+    }
 }
 
 /// Parses any link. One without a run of its own applies its settings to the default cluster.
 ///
 /// # Errors
 /// Returns the reason if there is nothing to open.
-pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
-    if let Some(own) = without_problem_option(text) {
-        return as_problem(read_plain_link(own)?);
-    }
-    read_plain_link(text)
+pub(crate) fn link(text: &str) -> Result<ReadLink, String> {
+    let Some(own) = without_problem_option(text) else { return read_plain_link(text) };
+    let read = read_plain_link(own)?;
+    let text = match (&read.story, &read.link.opens) {
+        (Some(story), _) => Some(story.text.clone()),
+        (None, Opens::Run(file)) => scenario::parse(file).ok().and_then(|it| story_in(&it)),
+        _ => None,
+    };
+    Ok(ReadLink { problem: Some(text.ok_or(NOT_A_STORY)?), ..read })
+}
+
+/// Returns how a link wants to be shown, without playing its story. An empty file stands for that story.
+pub(crate) fn link_options(text: &str) -> Option<PageLink> {
+    let Some((options, story)) = split_story(text) else {
+        return Some(read_plain_link(text).ok()?.link);
+    };
+    let (options, story) = gather_options(options, story);
+    notation::from_link(story).ok()?;
+    link::read(&format!("{options}run={{}}")).ok()
+}
+
+pub(crate) fn is_problem_link(text: &str) -> bool {
+    without_problem_option(text).is_some()
 }
 
 fn without_problem_option(text: &str) -> Option<&str> {
@@ -100,25 +111,10 @@ fn without_problem_option(text: &str) -> Option<&str> {
     bare.strip_prefix("problem=1&").or_else(|| bare.strip_suffix("&problem=1"))
 }
 
-/// Returns true if a link opens a typed story as a run. Unlike reading the link, this doesn't play the story.
-pub(super) fn is_story_link(text: &str) -> bool {
-    split_story(text).is_some() && without_problem_option(text).is_none()
-}
-
-/// Turns a link to a story into one that opens it as a problem.
-fn as_problem(read: ReadLink) -> Result<ReadLink, String> {
-    let text = match (read.story, &read.link.opens) {
-        (Some((text, _)), _) => Some(text),
-        (None, Opens::Run(file)) => story_in(file),
-        _ => None,
-    };
-    read_plain_link(&problem_link(text)?)
-}
-
 fn read_plain_link(text: &str) -> Result<ReadLink, String> {
-    if let Some((options, story)) = split_story(text) {
-        let (options, story) = gather_options(options, story);
-        return read_story(&options, notation::from_link(story)?);
+    if let Some((options, typed)) = split_story(text) {
+        let (options, typed) = gather_options(options, typed);
+        return ReadLink::of_story(&options, story(&notation::from_link(typed)?));
     }
     let text = &without_overrides_around_run(text);
     match link::read(text) {
@@ -241,19 +237,11 @@ fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
         }
     };
     let advice = sentences(link.left_out.iter().map(advise).chain(reasons).collect());
-    ReadLink { link, advice, values, story: None, played: None }
+    ReadLink { link, advice, values, story: None, problem: None }
 }
 
 /// Joins the first four sentences, skipping duplicates.
 fn sentences(all: Vec<String>) -> String {
     let different = all.iter().enumerate().filter(|(at, one)| !all[..*at].contains(one));
     different.map(|(_, one)| one.as_str()).take(4).collect::<Vec<_>>().join(" ")
-}
-
-/// Adds an option to a link, so that its clients write this kind of value. With `None`, returns the link unchanged.
-pub(in crate::app) fn with_values(link: String, values: Option<ValueKind>) -> String {
-    match values {
-        Some(kind) => format!("values={}&{link}", kind.name()),
-        None => link,
-    }
 }

@@ -1,8 +1,8 @@
 //! Decides what kind of file a text is.
 
+use super::outline;
 use crate::link;
 use crate::notation;
-use crate::notes;
 use crate::scenario;
 
 /// The parts of a link whose value can have several lines.
@@ -29,18 +29,23 @@ impl FileKind {
         // A story can start like a link too, as with the line `values = carts`.
         let has_own_lines =
             || text.trim().contains('\n') && !TEXT_PARTS.iter().any(|part| text.contains(part));
-        if notes::has_story(text) {
+        if outline::has_story(text) {
             Self::Notes
         } else if (!starts_like_link || has_own_lines()) && notation::reads_like_story(text) {
             Self::Story
         } else if starts_like_link {
             Self::Link
-        } else if scenario::has_field(text, "lesson") {
-            Self::Lesson
-        } else if scenario::has_field(text, "lecture") {
-            Self::Lecture
         } else {
-            Self::Scenario
+            Self::of_json(text)
+        }
+    }
+
+    /// Works like [`Self::of`] for a text that can only be JSON, such as the file in a link.
+    pub(crate) fn of_json(text: &str) -> Self {
+        match scenario::first_field(text, &["lesson", "lecture"]) {
+            Some("lesson") => Self::Lesson,
+            Some(_) => Self::Lecture,
+            None => Self::Scenario,
         }
     }
 }
