@@ -83,7 +83,7 @@ pub use msg::{
 pub(crate) use msg::{ClocksMsg, LoadMsg, StepsMsg, TeachMsg, WaitMsg};
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use notes::SpeakerNotes;
-pub use open_run::Playhead;
+pub use open_run::PlayheadState;
 pub(crate) use own_history::HistoryMsg;
 pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};

@@ -6,6 +6,9 @@ use super::Msg;
 use super::document::Description;
 use super::story::{RowEdit, StoryMsg};
 use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
+use crate::app::sequence::Scroll;
+use crate::app::sequence::SequenceMsg;
 use crate::app::time_travel::travel::Reviser;
 use crate::scene::{OldArrival, Point};
 use crate::sim::command::Command;
@@ -74,7 +77,7 @@ pub(crate) struct ChangePanel {
 
 impl ChangePanel {
     pub(crate) fn of(run: &OpenRun) -> Option<Self> {
-        if !run.offers_changes() {
+        if !run.editing().offers_changes() {
             return None;
         }
         let picked = run.picked.as_ref().filter(|(at, _)| *at == run.document.history().position());
@@ -85,7 +88,7 @@ impl ChangePanel {
 impl ChangeLine {
     pub(crate) fn of(run: &OpenRun) -> Option<Self> {
         let Some(edit) = run.compared_edit() else { return Self::of_setting(run) };
-        let can_return = run.edit_to_undo().is_some();
+        let can_return = run.editing().edit_to_undo().is_some();
         let from_now =
             edit.summary.from_now.as_ref().map(|_| (setup::ONLY_FROM_NOW, StoryMsg::OnlyFromNow));
         let offers = [(setup::SIDE_BY_SIDE, StoryMsg::SideBySide)].into_iter().chain(from_now);
@@ -103,7 +106,7 @@ impl ChangeLine {
             (run.document.history(), run.document.history().done().len().checked_sub(1)?);
         let last = history.last_done().filter(|it| it.at == run.document.time())?;
         let Command::Set(policy) = &*last.command else { return None };
-        if !run.adds_steps() {
+        if !run.editing().adds_steps() {
             return None;
         }
         let id = run.document.story().step_of_command(index)?.id;
@@ -122,7 +125,7 @@ impl ChangeLine {
 impl Picked {
     fn of(run: &OpenRun, message: u64, menu: Option<Point>) -> Option<Self> {
         let finished = FinishedFlight::of(run.document.history(), FlightId(message))?;
-        let mut cache = run.cache.borrow_mut();
+        let mut cache = run.caches.scene.borrow_mut();
         let (names, ledger) = (run.document.world().names(), cache.ledger(run.document.history()));
         let key = names.key_or_unused(&run.selection.key).id;
         let is_shown = |milestone: &Milestone| match milestone {
@@ -149,37 +152,58 @@ impl Picked {
     }
 }
 
-impl Reviser<'_> {
+impl OpenRun {
     /// Handles a `ChangeMsg`: picks, drops or delays a message that already arrived or was lost, or adds a client. Returns
     /// true if the run changed.
     #[inline(never)]
-    pub(super) fn update_change(&mut self, msg: ChangeMsg) -> bool {
-        self.run.picked = None;
+    pub(super) fn update_change(&mut self, msg: ChangeMsg, outbox: &mut Outbox) -> bool {
+        self.picked = None;
         match msg {
-            ChangeMsg::AddClient => return self.add_client(),
-            _ if !self.run.offers_changes() => {}
+            ChangeMsg::AddClient => {
+                if self.editing().can_add_client() {
+                    self.return_from_visit();
+                }
+                return self.reviser(outbox).add_client();
+            }
+            _ if !self.editing().offers_changes() => {}
             ChangeMsg::Close => {}
             ChangeMsg::Pick(message, menu) => {
                 // The next action plays on.
-                if !self.run.playback.is_paused() {
-                    self.run.playback.hold();
+                if !self.playback.is_paused() {
+                    self.playback.hold();
                 }
-                let picked = Picked::of(self.run, message, menu);
-                self.run.picked =
-                    picked.map(|it| (self.run.document.history().position(), Rc::new(it)));
+                let picked = Picked::of(self, message, menu);
+                self.picked = picked.map(|it| (self.document.history().position(), Rc::new(it)));
             }
-            ChangeMsg::Drop(message) => return self.vary_message(message, None).is_some(),
+            ChangeMsg::Drop(message) => return self.vary_message(message, None, outbox),
             ChangeMsg::Delay { message, after } => {
-                return self.vary_message(message, Some(after)).is_some();
+                return self.vary_message(message, Some(after), outbox);
             }
         }
         false
     }
 
+    /// Works like [`Reviser::vary_message`], and keeps the changed arrow in sight. Returns true if the run changed.
+    pub(super) fn vary_message(
+        &mut self,
+        message: u64,
+        after: Option<u32>,
+        outbox: &mut Outbox,
+    ) -> bool {
+        let offset = self.scroll.and_then(|it| it.offset(self.document.history()));
+        let has_changed = self.reviser(outbox).vary_message(message, after).is_some();
+        if has_changed && let Some(offset) = offset {
+            self.scroll = Scroll::after(SequenceMsg::ScrollTo(offset), self.document.history());
+        }
+        has_changed
+    }
+}
+
+impl Reviser<'_> {
     /// Replays the user's steps, and changes what happens to one message that already arrived or was lost. Delivers it
     /// after the trace event `after`, or drops it if `after` is `None`.
-    pub(super) fn vary_message(&mut self, message: u64, after: Option<u32>) -> Option<()> {
-        let finished = FinishedFlight::of(self.run.document.history(), FlightId(message))?;
+    fn vary_message(&mut self, message: u64, after: Option<u32>) -> Option<()> {
+        let finished = FinishedFlight::of(self.document.history(), FlightId(message))?;
         let fate = match after {
             Some(event) => {
                 Fate::After(event, finished.milestones().find(|(it, _)| *it == event)?.1)
@@ -187,7 +211,7 @@ impl Reviser<'_> {
             None if finished.is_lost() => return None,
             None => Fate::Dropped,
         };
-        let original = self.run.original()?;
+        let original = self.editing().original()?;
         let story = original.run.played.with_message(&original.run.history, &finished, &fate)?;
         let old_arrival =
             (!finished.is_lost()).then_some(OldArrival { message, arrived: finished.end.at });

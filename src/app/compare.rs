@@ -3,8 +3,8 @@
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::app::actions::commands::Commander;
 use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
 use crate::app::{CompareMsg, Panel, Tone};
 use crate::check::sweep::Sweep;
 use crate::projection::compare;
@@ -111,37 +111,39 @@ impl ComparePanel {
     }
 }
 
-impl Commander<'_> {
+impl OpenRun {
     /// Starts, advances or cancels the replays, or applies a cell's setting to the run. Returns true if the run
     /// changed.
-    pub(super) fn update_compare(&mut self, msg: CompareMsg) -> bool {
-        match (msg, self.run.compare.as_deref_mut()) {
-            (CompareMsg::Start, _) => self.start_compare(),
+    pub(super) fn update_compare(&mut self, msg: CompareMsg, outbox: &mut Outbox) -> bool {
+        match (msg, self.compare.as_deref_mut()) {
+            (CompareMsg::Start, _) => self.start_compare(outbox),
             (CompareMsg::Work, Some(compare)) if compare.is_running() => compare.work(),
             (CompareMsg::Cancel, Some(compare)) => compare.is_canceled = true,
             (CompareMsg::Use(cell), Some(compare)) => {
                 let setting = compare.table.cells.get(cell).map(|cell| cell.setting);
-                return setting.is_some_and(|it| self.set_policy(|policy| it.apply_to(policy)));
+                return setting.is_some_and(|it| {
+                    self.commander(outbox).set_policy(|policy| it.apply_to(policy))
+                });
             }
             _ => {}
         }
         false
     }
 
-    fn start_compare(&mut self) {
-        let Some(sweep) = Sweep::new(self.run.document.history()) else {
-            return self.outbox.notify(Tone::Warning, MANUAL);
+    fn start_compare(&mut self, outbox: &mut Outbox) {
+        let Some(sweep) = Sweep::new(self.document.history()) else {
+            return outbox.notify(Tone::Warning, MANUAL);
         };
-        self.run.close_panels();
-        self.run.panel = Panel::Compare;
-        self.run.overlays.why = None;
-        self.run.compare = Some(Box::new(Compare {
-            table: Rc::new(compare::table(&sweep, self.run.document.header().preset)),
+        self.close_panels();
+        self.panel = Panel::Compare;
+        self.overlays.why = None;
+        self.compare = Some(Box::new(Compare {
+            table: Rc::new(compare::table(&sweep, self.document.header().preset)),
             sweep,
-            preset: self.run.document.header().preset,
+            preset: self.document.header().preset,
             is_canceled: false,
             #[cfg(any(target_arch = "wasm32", test))]
-            essentials: essentials(self.run.document.history()).cloned().collect(),
+            essentials: essentials(self.document.history()).cloned().collect(),
         }));
     }
 }

@@ -1,7 +1,7 @@
 //! The user's work: a setup, its steps, their text, the history that they play, the playhead and undo.
 //!
 //! The fields are private. [`Document::apply`] is the only way to change the story. Everything else reads the document,
-//! or moves its playhead.
+//! or moves through it with a [`Playhead`].
 
 mod branches;
 mod edit;
@@ -25,6 +25,7 @@ use std::rc::Rc;
 
 pub(super) use branches::StoredBranch;
 pub(super) use edit::Edit;
+pub(super) use playhead::Playhead;
 pub(super) use replay::{Description, Original, Revised};
 pub(super) use rules::why_sloppy_is_idle;
 pub(super) use summary::{Summary, overriding_step};

@@ -5,9 +5,7 @@ use crate::app::MergeChoice;
 use crate::app::actions::commands::Commander;
 use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
-use crate::app::outbox::Outbox;
 use crate::app::state::first_minute::FirstMinute;
-use crate::app::time_travel::play::RunPlayer;
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scene::{Beat, FirstMinuteScene, Spotlight};
 use crate::sim::command::Command;
@@ -51,31 +49,22 @@ impl FirstMinute {
     }
 }
 
-/// Plays the intro on the open run.
+/// Plays the intro, by acting as a user would.
 pub(in crate::app) struct Intro<'a> {
-    pub run: &'a mut OpenRun,
-    pub outbox: &'a mut Outbox,
+    pub commander: Commander<'a>,
 }
 
 impl Intro<'_> {
-    fn player(&mut self) -> RunPlayer<'_> {
-        RunPlayer { run: self.run, outbox: self.outbox }
-    }
-
-    fn commander(&mut self) -> Commander<'_> {
-        Commander { run: self.run, outbox: self.outbox }
-    }
-
     /// Begins the intro on a default cluster that has just taken the stage from `before`.
     pub(super) fn begin(&mut self, before: Box<OpenRun>, is_replay: bool) {
-        self.run.selection.key_alias =
-            Some(words::cart(&self.run.document.world().names().clients[0]).into());
-        self.commander().put(ALICE);
-        self.player().jump_to_end();
-        let hosts = self.run.document.world().hosts().iter();
+        self.commander.selection.key_alias =
+            Some(words::cart(&self.commander.document.world().names().clients[0]).into());
+        self.commander.put(ALICE);
+        self.commander.player().jump_to_end();
+        let hosts = self.commander.document.world().hosts().iter();
         let holders = hosts.filter(|host| host.node.store().own().next().is_some());
         let replicas = holders.map(|host| host.node.id()).collect();
-        self.run.mode = Mode::FirstMinute(Box::new(FirstMinute {
+        *self.commander.mode = Mode::FirstMinute(Box::new(FirstMinute {
             beat: Beat::Invite,
             replicas,
             pressed: None,
@@ -92,7 +81,7 @@ impl Intro<'_> {
             Some(beat) if beat.waits() => self.next_beat(),
             _ => {
                 while self.beat().is_some_and(|beat| !beat.waits()) {
-                    self.player().jump_to_end();
+                    self.commander.player().jump_to_end();
                     self.next_beat();
                 }
             }
@@ -101,23 +90,23 @@ impl Intro<'_> {
 
     /// Advances to the intro's next beat (one part of its story) once the current one has finished.
     pub(super) fn follow_first_minute(&mut self) {
-        if self.run.playback.is_paused()
+        if self.commander.playback.is_paused()
             && self.beat().is_some_and(|beat| !beat.waits())
-            && self.run.motion().is_quiet()
+            && self.commander.motion().is_quiet()
         {
             self.next_beat();
         }
     }
 
     pub(super) fn beat(&self) -> Option<Beat> {
-        self.run.mode.first_minute().map(|story| story.beat)
+        self.commander.mode.first_minute().map(|story| story.beat)
     }
 
     /// Kills `node` if it is a replica. Defaults to the first replica, since a presenter's remote control can't select one.
     pub(super) fn kill_replica(&mut self, node: Option<NodeId>) {
-        let Mode::FirstMinute(story) = &mut self.run.mode else { return };
+        let Mode::FirstMinute(story) = self.commander.mode else { return };
         let node = node.or(story.replicas.first().copied());
-        story.pressed = node.filter(|node| self.run.document.world().node(*node).is_some());
+        story.pressed = node.filter(|node| self.commander.document.world().node(*node).is_some());
         if node.is_some_and(|node| story.replicas.contains(&node)) {
             self.next_beat();
         }
@@ -125,22 +114,23 @@ impl Intro<'_> {
 
     /// Advances the intro to its next part (a `Beat`), and performs that part's actions, such as killing a node.
     fn next_beat(&mut self) {
-        let Some(mut story) = self.run.mode.take_first_minute() else { return };
+        let Some(mut story) = self.commander.mode.take_first_minute() else { return };
         let victim = Vec::from_iter(story.pressed);
         story.beat = match story.beat {
             Beat::Invite => {
-                self.commander().act(Command::Kill(victim));
-                self.commander().add_item(ALICE, words::FIRST_ITEM);
+                self.commander.act(Command::Kill(victim));
+                self.commander.add_item(ALICE, words::FIRST_ITEM);
                 self.ask_replica(&story, ALICE, |commander, client| commander.put(client));
                 Beat::Saving
             }
             Beat::Saving => {
-                let mut nodes = self.run.document.world().hosts().iter().map(|host| &host.node);
+                let mut nodes =
+                    self.commander.document.world().hosts().iter().map(|host| &host.node);
                 story.stand_in = nodes.find(|node| node.store().has_hints()).map(|node| node.id());
                 Beat::Saved
             }
             Beat::Saved => {
-                self.commander().act(Command::Restart(victim));
+                self.commander.act(Command::Restart(victim));
                 Beat::Returning
             }
             Beat::Returning => {
@@ -149,12 +139,12 @@ impl Intro<'_> {
             }
             Beat::Returned => {
                 self.ask_replica(&story, BOB, |commander, client| commander.get(client));
-                self.run.editor.await_read(BOB, self.run.document.world());
+                self.commander.editor.await_read(BOB, self.commander.document.world());
                 Beat::Opening
             }
             Beat::Opening => {
                 for (client, item) in [ALICE, BOB].into_iter().zip(words::RIVAL_ITEMS) {
-                    self.commander().add_item(client, item);
+                    self.commander.add_item(client, item);
                     self.ask_replica(&story, client, |commander, client| commander.put(client));
                 }
                 Beat::Editing
@@ -172,18 +162,19 @@ impl Intro<'_> {
             }
             Beat::Merging | Beat::Merged => Beat::Merged,
         };
-        self.run.mode = Mode::FirstMinute(story);
-        self.run.pace.reset();
+        *self.commander.mode = Mode::FirstMinute(story);
+        self.commander.playback.pace.reset();
     }
 
     /// Skips ahead until no node suspects another. Otherwise the restarted node would have caught up, but its card would
     /// still say that others think it's down.
     fn outwait_suspicions(&mut self) {
-        let hosts = self.run.document.world().hosts().iter();
-        let ends = hosts
-            .filter_map(|host| host.node.failure_detector().next_trial(self.run.document.time()));
+        let hosts = self.commander.document.world().hosts().iter();
+        let ends = hosts.filter_map(|host| {
+            host.node.failure_detector().next_trial(self.commander.document.time())
+        });
         if let Some(until) = ends.max() {
-            self.player().wait_on(until, WAIT_STEPS_MAX);
+            self.commander.player().wait_on(until, WAIT_STEPS_MAX);
         }
     }
 
@@ -197,12 +188,12 @@ impl Intro<'_> {
     ) {
         let mut survivors =
             story.replicas.iter().copied().filter(|node| Some(*node) != story.pressed);
-        self.run.editor.coordinator_override = match (story.beat, client) {
+        self.commander.editor.coordinator_override = match (story.beat, client) {
             (Beat::Invite, _) => survivors.next(),
             (_, ALICE) => story.pressed,
             _ => survivors.next_back(),
         };
-        ask(&mut self.commander(), client);
-        self.run.editor.coordinator_override = None;
+        ask(&mut self.commander, client);
+        self.commander.editor.coordinator_override = None;
     }
 }

@@ -11,6 +11,7 @@ mod hold;
 mod judge;
 mod kept;
 mod light;
+mod mode;
 mod offer;
 mod pace;
 mod pad;
@@ -35,10 +36,8 @@ use super::{LessonMsg, Request};
 use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
 use crate::homework::library::LoadFailure;
-use crate::lesson::{Act, NarratedStep};
-use crate::sim::history::History;
 use catalog::Catalog;
-use state::open::{OpenLesson, Part, ScriptState};
+use state::open::{OpenLesson, Part};
 use state::{LessonFile, Lessons};
 
 impl Lessons {
@@ -72,33 +71,6 @@ impl Lessons {
             LessonMsg::Onward if matches!(open.part(), Part::End) => slot.next.clone(),
             LessonMsg::Back if open.at == 0 && !open.is_over() => slot.previous.clone(),
             _ => None,
-        }
-    }
-}
-
-impl Mode {
-    /// Returns true while a homework question waits for the student's first answer, which is the one that is marked. During
-    /// that time, an action in the run could change or reveal the right answer.
-    pub(super) fn awaits_first_answer(&self) -> bool {
-        self.lesson().is_some_and(|open| {
-            let is_asking =
-                matches!(open.part(), Part::Step(NarratedStep { act: Act::Ask(_), .. }));
-            open.is_unattempted && is_asking && matches!(open.script_state, ScriptState::Ready)
-        })
-    }
-
-    /// Returns false if undo would remove part of a puzzle's setup, or of a practice question.
-    pub(super) fn may_undo(&self, history: &History) -> bool {
-        let open = self.lesson();
-        open.is_none_or(|open| open.phase.board().is_none() && open.exercise.is_none())
-            && !self.awaits_first_answer()
-            || open.is_some_and(|open| open.moves_made(history) > 0 && open.test().is_none())
-    }
-
-    pub(super) fn purpose(&self) -> crate::scene::Purpose {
-        match self.lesson().filter(|open| open.exercise.is_none()) {
-            Some(_) => crate::scene::Purpose::Lesson,
-            None => crate::scene::Purpose::Workbench,
         }
     }
 }

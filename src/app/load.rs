@@ -2,6 +2,7 @@
 
 use crate::app::actions::commands::Commander;
 use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
 use crate::app::state::load::Measurement;
 use crate::app::{LoadMsg, ShopMsg, Tone};
 use crate::check::scale::CARTS;
@@ -70,31 +71,46 @@ impl LoadPanel {
     }
 }
 
-impl Commander<'_> {
+impl OpenRun {
     /// Opens or closes the shop, or handles a control of the Load view. Returns true if the run changed.
-    pub(super) fn run_shop(&mut self, msg: ShopMsg) -> bool {
+    pub(super) fn run_shop(&mut self, msg: ShopMsg, outbox: &mut Outbox) -> bool {
         match msg {
-            ShopMsg::Open(traffic) => return self.open_shop(traffic),
+            ShopMsg::Open(traffic) => return self.commander(outbox).open_shop(traffic),
             ShopMsg::Close => {
-                return self.run.document.is_shop_open() && self.act(Command::Traffic(None));
+                return self.document.is_shop_open()
+                    && self.commander(outbox).act(Command::Traffic(None));
             }
-            ShopMsg::Load(LoadMsg::Begin) => return self.begin_load(),
+            ShopMsg::Load(LoadMsg::Begin) => return self.commander(outbox).begin_load(),
             ShopMsg::Load(LoadMsg::SetCapacity(per_second)) => {
-                return self.set_capacity(per_second);
+                return self.commander(outbox).set_capacity(per_second);
             }
-            ShopMsg::Load(LoadMsg::ToggleSlow(node)) => return self.toggle_slow(NodeId(node)),
-            ShopMsg::Load(LoadMsg::Measure) => self.measure(),
-            ShopMsg::Load(LoadMsg::ClosePlot) => self.run.load.measurement = None,
+            ShopMsg::Load(LoadMsg::ToggleSlow(node)) => {
+                return self.commander(outbox).toggle_slow(NodeId(node));
+            }
+            ShopMsg::Load(LoadMsg::Measure) => self.measure(outbox),
+            ShopMsg::Load(LoadMsg::ClosePlot) => self.load.measurement = None,
             // This starts another run, so the model handles it.
             ShopMsg::Load(LoadMsg::RunPoint(_)) => {}
         }
         false
     }
 
+    fn measure(&mut self, outbox: &mut Outbox) {
+        let policy = &self.document.world().cluster().policy;
+        match ScalePlan::new(self.document.header().scenario(), policy) {
+            Ok(plan) => {
+                self.load.measurement = Some(Box::new(Measurement::new(plan, policy.clone())))
+            }
+            Err(sentence) => outbox.notify(Tone::Warning, sentence),
+        }
+    }
+}
+
+impl Commander<'_> {
     fn begin_load(&mut self) -> bool {
-        let has_changed = !self.run.document.world().cluster().has_capacity()
-            && self.set_capacity(Some(WATCHABLE));
-        let world = self.run.document.world();
+        let has_changed =
+            !self.document.world().cluster().has_capacity() && self.set_capacity(Some(WATCHABLE));
+        let world = self.document.world();
         let cluster = world.cluster();
         let usual = world.shop().map(Shop::traffic).unwrap_or_default();
         if !cluster.has_capacity() {
@@ -114,7 +130,7 @@ impl Commander<'_> {
     /// Sets how many reads and writes each node serves a second. Setting a capacity for the first time also lengthens
     /// the time-outs, as it does in a file's `cluster`.
     fn set_capacity(&mut self, per_second: Option<u32>) -> bool {
-        if self.run.document.world().is_manual() {
+        if self.document.world().is_manual() {
             self.outbox.notify(Tone::Warning, shop::NEEDS_NETWORK);
             return false;
         }
@@ -127,20 +143,10 @@ impl Commander<'_> {
     }
 
     fn toggle_slow(&mut self, node: NodeId) -> bool {
-        let world = self.run.document.world();
+        let world = self.document.world();
         let slow = (world.cluster().policy.capacity.unwrap_or(WATCHABLE) / SLOWDOWN).max(1);
         let is_slowed = world.cluster().capacities.contains_key(&node);
         let own = if is_slowed { None } else { Some(slow) };
         world.node(node).is_some() && !world.is_manual() && self.act(Command::Capacity(node, own))
-    }
-
-    fn measure(&mut self) {
-        let policy = &self.run.document.world().cluster().policy;
-        match ScalePlan::new(self.run.document.header().scenario(), policy) {
-            Ok(plan) => {
-                self.run.load.measurement = Some(Box::new(Measurement::new(plan, policy.clone())))
-            }
-            Err(sentence) => self.outbox.notify(Tone::Warning, sentence),
-        }
     }
 }

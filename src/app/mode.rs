@@ -5,6 +5,7 @@ use crate::app::lessons::state::open::OpenLesson;
 use crate::app::state::first_minute::FirstMinute;
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
+use crate::sim::history::History;
 
 #[derive(Debug, Default)]
 pub(super) enum Mode {
@@ -28,6 +29,13 @@ impl Mode {
 
     pub(super) fn is_demo(&self) -> bool {
         matches!(self, Self::Demo(_))
+    }
+
+    /// Returns true if a script decides what the clients' carts hold. Otherwise they follow the run.
+    pub(super) fn has_scripted_carts(&self, history: &History) -> bool {
+        self.is_first_minute()
+            || self.is_lesson()
+            || self.demo().is_some_and(|demo| demo.is_on_script(history))
     }
 
     pub(super) fn lesson(&self) -> Option<&OpenLesson> {

@@ -86,27 +86,27 @@ impl Model {
     }
 
     pub(super) fn player(&mut self) -> RunPlayer<'_> {
-        RunPlayer { run: &mut self.run, outbox: &mut self.outbox }
+        self.run.player(&mut self.outbox)
     }
 
     pub(super) fn reviser(&mut self) -> Reviser<'_> {
-        Reviser { run: &mut self.run, outbox: &mut self.outbox }
+        self.run.reviser(&mut self.outbox)
     }
 
     pub(super) fn commander(&mut self) -> Commander<'_> {
-        Commander { run: &mut self.run, outbox: &mut self.outbox }
+        self.run.commander(&mut self.outbox)
     }
 
     pub(super) fn story_editor(&mut self) -> StoryEditor<'_> {
-        StoryEditor { run: &mut self.run, outbox: &mut self.outbox }
+        self.run.story_editor(&mut self.outbox)
     }
 
     pub(super) fn demo_player(&mut self) -> DemoPlayer<'_> {
-        DemoPlayer { run: &mut self.run, outbox: &mut self.outbox }
+        self.run.demo_player(&mut self.outbox)
     }
 
     pub(super) fn intro(&mut self) -> Intro<'_> {
-        Intro { run: &mut self.run, outbox: &mut self.outbox }
+        Intro { commander: self.commander() }
     }
 
     pub(super) fn tutor(&mut self) -> Tutor<'_> {

@@ -6,15 +6,17 @@ mod forms;
 mod showing;
 
 use crate::app::actions::client_forms::ClientForms;
+use crate::app::actions::commands::Commander;
 use crate::app::change::Picked;
 use crate::app::compare::Compare;
-use crate::app::document::Document;
+use crate::app::document::{Document, Playhead};
+use crate::app::lectures::demo::DemoPlayer;
 use crate::app::lectures::progress::Cues;
-use crate::app::lessons::state::Pace;
-use crate::app::lessons::state::open::OpenLesson;
 use crate::app::mode::Mode;
+use crate::app::outbox::Outbox;
 use crate::app::overlays::Overlays;
 use crate::app::sequence::Scroll;
+use crate::app::state::caches::{Caches, Replaced};
 use crate::app::state::editor::Editor;
 use crate::app::state::header::Header;
 use crate::app::state::load::LoadTools;
@@ -24,19 +26,18 @@ use crate::app::state::run::Opening;
 use crate::app::state::steps::Steps;
 use crate::app::state::timeline::TimelineState;
 use crate::app::story::Outline;
+use crate::app::story::StoryEditor;
 use crate::app::time_travel::motion::Motion;
-use crate::app::visit::Visit;
-use crate::check::findings::Findings;
-use crate::dynamo::policy::Policy;
-use crate::lesson::LessonRun;
-use crate::projection::{self, SceneCache, Selection};
-use crate::scene::{LessonScene, RungChoice, Scene, SystemPanel};
+use crate::app::time_travel::play::RunPlayer;
+use crate::app::time_travel::travel::Reviser;
+use crate::projection::{self, Selection};
+use crate::scene::SystemPanel;
 use crate::sim::history::{History, TakenBack};
 use crate::time::SimTime;
-use std::cell::RefCell;
 use std::rc::Rc;
 
-pub use showing::Playhead;
+pub(super) use editing::Editing;
+pub use showing::PlayheadState;
 
 #[derive(Debug)]
 pub(crate) struct OpenRun {
@@ -46,28 +47,18 @@ pub(crate) struct OpenRun {
     pub(super) selection: Selection,
     pub(super) panel: Panel,
     pub(super) playback: PlaybackState,
-    pub(super) pace: Pace,
     pub(super) steps: Steps,
     pub(super) timeline: TimelineState,
     pub(super) scroll: Option<Scroll>,
-    /// The guarantee that the user has picked in the History view.
-    pub(super) history_choice: Option<RungChoice>,
     /// The network message that the user is about to change, and the history's position when they picked it. The pick is
     /// valid only at that position.
     pub(super) picked: Option<(TakenBack, Rc<Picked>)>,
     pub(super) overlays: Overlays,
     pub(super) compare: Option<Box<Compare>>,
     pub(super) load: LoadTools,
-    pub(super) visit: Option<Box<Visit>>,
     /// A run that is still loading and will replace this one.
     pub(super) opening: Option<Box<Opening>>,
-    pub(super) cache: RefCell<SceneCache>,
-    pub(super) findings: RefCell<Findings>,
-    system: RefCell<Option<(Policy, Rc<SystemPanel>)>>,
-    /// The cached picture. The next change clears it.
-    pub(super) drawn: RefCell<Option<Rc<Scene>>>,
-    /// The cached card and highlights of a lesson.
-    pub(super) drawn_lesson: RefCell<Option<Rc<LessonScene>>>,
+    pub(super) caches: Caches,
 }
 
 impl OpenRun {
@@ -79,22 +70,15 @@ impl OpenRun {
             selection: Selection::default(),
             panel: Panel::default(),
             playback: PlaybackState::default(),
-            pace: Pace::default(),
             steps: Steps::default(),
             timeline: TimelineState::default(),
             scroll: None,
-            history_choice: None,
             picked: None,
             overlays: Overlays::default(),
             compare: None,
             load: LoadTools::default(),
-            visit: None,
             opening: None,
-            cache: RefCell::default(),
-            findings: RefCell::default(),
-            system: RefCell::default(),
-            drawn: RefCell::default(),
-            drawn_lesson: RefCell::default(),
+            caches: Caches::default(),
         });
         run.begin_drafts();
         run
@@ -126,47 +110,21 @@ impl OpenRun {
         self.panel = left.panel;
         self.playback.set_speed(left.playback.speed());
         for run in [left, self] {
-            run.steps = Steps::default();
             run.playback.reset();
-            run.clear_caches();
-            run.lesson_changed();
-        }
-    }
-
-    /// Replaces the document with the run of a script, and pauses playback.
-    pub(super) fn load_history(&mut self, header: Rc<Header>, history: History, time: SimTime) {
-        self.document = Document::of_script(header, history, time);
-        self.steps = Steps::default();
-        self.playback.reset();
-        self.selection.message = None;
-        self.selection.request = None;
-        self.clear_caches();
-    }
-
-    /// Replaces the document with a lesson's `run`, and pauses playback.
-    pub(super) fn load_run(&mut self, run: LessonRun) {
-        let LessonRun { history, at, operations } = run;
-        self.load_history(Rc::clone(self.document.header()), history, at);
-        if let Some(open) = self.mode.lesson_mut() {
-            open.operations = operations;
-        }
-    }
-
-    /// Leaves a puzzle's test, and puts the run with the learner's moves back on the stage. The test is offered again
-    /// unless it failed.
-    pub(super) fn return_to_moves(&mut self) {
-        if let Some(moves) = self.mode.lesson_mut().and_then(OpenLesson::leave_test) {
-            self.load_run(moves);
+            run.editor.waiting_put = None;
+            run.caches.clear(Replaced::Document);
+            run.caches.lesson_changed();
+            run.refresh();
         }
     }
 
     /// Drops the cached picture, and updates what the forms and the picture take from the run and its mode.
     pub(super) fn refresh(&mut self) {
-        *self.drawn.get_mut() = None;
-        self.editor.follow_connections(self.document.world());
-        self.editor.sees_later_steps = !self.document.history().is_at_edge() && self.adds_steps();
-        self.editor.follow_values(self.document.history());
-        self.editor.keep_blind(&mut self.selection);
+        self.drop_outdated();
+        *self.caches.drawn.get_mut() = None;
+        self.editor.sees_later_steps =
+            !self.document.history().is_at_edge() && self.editing().adds_steps();
+        self.editor.follow(self.document.history(), &mut self.selection);
         self.selection.offers_settings =
             !self.mode.is_first_minute() && !self.mode.is_lesson() && !self.selection.is_figure;
         let is_demo_asking = self.cues().hides_verdict() && !self.shows_own_history();
@@ -175,36 +133,27 @@ impl OpenRun {
         self.selection.withheld = self.mode.withheld().or_else(|| self.cues().withheld());
     }
 
-    /// Invalidates the cached lesson scene.
-    pub(super) fn lesson_changed(&mut self) {
-        *self.drawn_lesson.get_mut() = None;
-    }
-
-    /// Clears the caches after switching runs.
-    pub(super) fn clear_caches(&mut self) {
-        self.compare = None;
-        self.load = LoadTools::default();
-        self.clear_trace_caches();
-    }
-
-    /// Clears everything that was built from the trace. Watching one shopper's visit adds events to the trace and later
-    /// removes them, so both need this call.
-    pub(super) fn clear_trace_caches(&mut self) {
-        *self.cache.get_mut() = SceneCache::default();
-        *self.findings.get_mut() = Findings::default();
-        self.timeline = TimelineState::default();
-        self.overlays = Overlays::default();
-        self.picked = None;
+    /// Lets the panels go of what belonged to a run, an edition or a command that is no longer on the stage.
+    pub(super) fn drop_outdated(&mut self) {
+        // The ID of a message that was undone will be reused.
+        let next = self.document.history().edge_world().next_flight().0;
+        self.selection.message.take_if(|message| *message >= next);
+        self.overlays.close_outdated(&self.document);
+        let Some(replaced) = self.caches.replaced.take() else { return };
+        (self.timeline, self.overlays, self.picked) = Default::default();
         self.steps.forget_rows();
-        self.editor.waiting_put = None;
-        *self.system.get_mut() = None;
-        self.refresh();
+        if replaced >= Replaced::Edition {
+            (self.compare, self.load) = Default::default();
+        }
+        if replaced == Replaced::Document {
+            (self.steps, self.editor.followed) = Default::default();
+        }
     }
 
     /// Returns the System panel, cached until the policy changes.
     pub(super) fn system(&self) -> Rc<SystemPanel> {
         let policy = &self.document.world().cluster().policy;
-        let mut kept = self.system.borrow_mut();
+        let mut kept = self.caches.system.borrow_mut();
         match &*kept {
             Some((made_for, panel)) if made_for == policy => Rc::clone(panel),
             _ => {
@@ -223,25 +172,100 @@ impl OpenRun {
         self.opening.is_some()
     }
 
+    pub(crate) fn overlays(&self) -> &Overlays {
+        &self.overlays
+    }
+}
+
+/// The views and the handlers. Each borrows only the fields that it may read or change.
+impl OpenRun {
     pub(super) fn motion(&self) -> Motion<'_> {
-        let Self { document, mode, selection, playback, cache, .. } = self;
-        Motion { document, mode, selection, playback, cache }
+        let Self { document, mode, selection, playback, caches, .. } = self;
+        Motion { document, mode, selection, playback, cache: &caches.scene }
     }
 
     pub(crate) fn forms(&self) -> ClientForms<'_> {
-        let Self { document, mode, editor, selection, cache, .. } = self;
-        ClientForms { document, mode, editor, selection, cache }
+        let Self { document, mode, editor, selection, caches, .. } = self;
+        ClientForms { document, mode, editor, selection, cache: &caches.scene }
+    }
+
+    pub(super) fn editing(&self) -> Editing<'_> {
+        Editing { document: &self.document, mode: &self.mode, is_opening: self.is_opening() }
     }
 
     pub(crate) fn cues(&self) -> Cues<'_> {
-        Cues { demo: self.mode.demo(), document: &self.document }
+        self.editing().cues()
     }
 
     pub(crate) fn outline(&self) -> Outline<'_> {
-        Outline { run: self }
+        let Self { document, mode, editor, selection, steps, caches, .. } = self;
+        Outline { document, mode, editor, selection, steps, caches, is_opening: self.is_opening() }
     }
 
-    pub(crate) fn overlays(&self) -> &Overlays {
-        &self.overlays
+    pub(super) fn playhead(&mut self) -> Playhead<'_> {
+        Playhead { document: &mut self.document, playback: &mut self.playback }
+    }
+
+    pub(super) fn player<'a>(&'a mut self, outbox: &'a mut Outbox) -> RunPlayer<'a> {
+        let Self { document, mode, editor, selection, playback, opening, caches, .. } = self;
+        RunPlayer { document, mode, editor, selection, playback, opening, caches, outbox }
+    }
+
+    pub(super) fn reviser<'a>(&'a mut self, outbox: &'a mut Outbox) -> Reviser<'a> {
+        let is_opening = self.is_opening();
+        let Self { document, mode, editor, selection, playback, steps, caches, .. } = self;
+        Reviser { document, mode, editor, selection, playback, steps, caches, is_opening, outbox }
+    }
+
+    pub(super) fn demo_player<'a>(&'a mut self, outbox: &'a mut Outbox) -> DemoPlayer<'a> {
+        let Self { document, mode, editor, selection, playback, opening, caches, panel, .. } = self;
+        DemoPlayer { document, mode, editor, selection, playback, opening, caches, panel, outbox }
+    }
+
+    pub(super) fn commander<'a>(&'a mut self, outbox: &'a mut Outbox) -> Commander<'a> {
+        let Self {
+            document, mode, editor, selection, playback, opening, caches, steps, panel, ..
+        } = self;
+        Commander {
+            document,
+            mode,
+            editor,
+            selection,
+            playback,
+            opening,
+            caches,
+            steps,
+            panel,
+            outbox,
+        }
+    }
+
+    pub(super) fn story_editor<'a>(&'a mut self, outbox: &'a mut Outbox) -> StoryEditor<'a> {
+        let Self {
+            document,
+            mode,
+            editor,
+            selection,
+            playback,
+            opening,
+            caches,
+            steps,
+            panel,
+            overlays,
+            ..
+        } = self;
+        StoryEditor {
+            document,
+            mode,
+            editor,
+            selection,
+            playback,
+            opening,
+            caches,
+            steps,
+            panel,
+            overlays,
+            outbox,
+        }
     }
 }

@@ -21,7 +21,7 @@ pub(crate) fn other_systems(run: &OpenRun) -> Vec<&'static str> {
 /// Starts to replay the run on the system `preset`, beside itself.
 pub(super) fn replay_on(run: &mut OpenRun, preset: &'static str, outbox: &mut Outbox) {
     run.return_from_visit();
-    run.pause();
+    run.playback.pause();
     run.overlays.why = None;
     let selection = run.selection.without_picks();
     match OtherSystem::new(

@@ -161,7 +161,7 @@ impl HistoryForm {
             *self = Self::default();
             self.type_text(if text.is_empty() { EXAMPLE } else { text }.to_owned());
         }
-        run.pause();
+        run.playback.pause();
         run.close_panels();
         run.overlays.why = None;
         run.show_view(StageView::History);
@@ -170,7 +170,7 @@ impl HistoryForm {
 
     /// Returns what the History view shows: the typed history while its card is open, and otherwise the run's.
     pub(super) fn focus(&self, run: &OpenRun) -> HistoryFocus {
-        let choice = run.history_choice;
+        let choice = run.selection.rung;
         if run.shows_own_history() {
             let nothing = || Rc::new(Judged::of(TypedHistory::default(), PAGE_STEPS_MAX));
             let typed = Some(self.judged.clone().unwrap_or_else(nothing));
@@ -207,9 +207,9 @@ impl HistoryForm {
                 run.close_panels();
                 run.show_view(StageView::History);
                 let guarantee = Guarantee::Model(Consistency::Linearizable);
-                run.history_choice = Some(RungChoice { guarantee, proof: 0 });
+                run.selection.rung = Some(RungChoice { guarantee, proof: 0 });
             }
-            HistoryMsg::Choose(choice) => run.history_choice = Some(choice),
+            HistoryMsg::Choose(choice) => run.selection.rung = Some(choice),
             HistoryMsg::NextValue(read) => _ = self.next_value(read),
             HistoryMsg::Nudge(handle, is_later) => {
                 let mut times = times_in(scene).into_keys();

@@ -29,8 +29,8 @@ impl ShopPanel {
 
 impl Commander<'_> {
     pub(super) fn open_shop(&mut self, traffic: Traffic) -> bool {
-        let world = self.run.document.world();
-        let was_open = self.run.document.is_shop_open();
+        let world = self.document.world();
+        let was_open = self.document.is_shop_open();
         if world.is_manual() || world.faults().holds_all {
             self.outbox.notify(Tone::Warning, words::NEEDS_NETWORK);
             return false;
@@ -42,9 +42,9 @@ impl Commander<'_> {
         }
         let has_changed = self.act(Command::Traffic(Some(traffic)));
         if has_changed && !was_open {
-            self.run.playback.mode = Playback::Following;
-            self.run.close_panels();
-            self.run.panel = Panel::Cards;
+            self.playback.mode = Playback::Following;
+            self.panel.close(self.selection);
+            *self.panel = Panel::Cards;
         }
         has_changed
     }

@@ -1,5 +1,6 @@
 //! Data types stored in the model and in an open run.
 
+pub(super) mod caches;
 pub(super) mod editor;
 pub(super) mod export;
 pub(super) mod first_minute;

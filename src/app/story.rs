@@ -29,11 +29,21 @@ pub(crate) use text::TextMsg;
 
 use super::{Msg, Panel};
 use crate::app::actions::commands::Commander;
+use crate::app::document::Document;
+use crate::app::document::Playhead;
 use crate::app::document::{Description, Original, Revised};
-use crate::app::open_run::OpenRun;
+use crate::app::mode::Mode;
+use crate::app::open_run::Editing;
 use crate::app::outbox::Outbox;
+use crate::app::overlays::Overlays;
+use crate::app::state::caches::Caches;
+use crate::app::state::editor::Editor;
+use crate::app::state::playback::PlaybackState;
+use crate::app::state::run::Opening;
+use crate::app::state::steps::Steps;
 use crate::app::time_travel::travel::Reviser;
 use crate::dynamo::ids::OpId;
+use crate::projection::Selection;
 use crate::sim::story::{Direction, StepId, Timing};
 use crate::time::SimDuration;
 use replay::beside_last_edition;
@@ -103,22 +113,82 @@ impl From<TextMsg> for Msg {
 
 /// The list of steps, the setup and the text of a run, as the page shows them.
 pub(crate) struct Outline<'a> {
-    pub(super) run: &'a OpenRun,
+    pub(super) document: &'a Document,
+    pub(super) mode: &'a Mode,
+    pub(super) editor: &'a Editor,
+    pub(super) selection: &'a Selection,
+    pub(super) steps: &'a Steps,
+    pub(super) caches: &'a Caches,
+    pub(super) is_opening: bool,
+}
+
+impl<'a> Outline<'a> {
+    fn editing(&self) -> Editing<'a> {
+        Editing { document: self.document, mode: self.mode, is_opening: self.is_opening }
+    }
 }
 
 /// Handles what the user does in the list of steps, the setup and the text.
 pub(in crate::app) struct StoryEditor<'a> {
-    pub run: &'a mut OpenRun,
+    pub document: &'a mut Document,
+    pub mode: &'a mut Mode,
+    pub editor: &'a mut Editor,
+    pub selection: &'a mut Selection,
+    pub playback: &'a mut PlaybackState,
+    pub opening: &'a mut Option<Box<Opening>>,
+    pub caches: &'a mut Caches,
+    pub steps: &'a mut Steps,
+    pub panel: &'a mut Panel,
+    pub overlays: &'a mut Overlays,
     pub outbox: &'a mut Outbox,
 }
 
 impl StoryEditor<'_> {
     fn reviser(&mut self) -> Reviser<'_> {
-        Reviser { run: self.run, outbox: self.outbox }
+        let is_opening = self.opening.is_some();
+        let Self { document, mode, editor, selection, playback, steps, caches, outbox, .. } = self;
+        Reviser { document, mode, editor, selection, playback, steps, caches, is_opening, outbox }
     }
 
     fn commander(&mut self) -> Commander<'_> {
-        Commander { run: self.run, outbox: self.outbox }
+        let Self {
+            document,
+            mode,
+            editor,
+            selection,
+            playback,
+            opening,
+            caches,
+            steps,
+            panel,
+            outbox,
+            ..
+        } = self;
+        Commander {
+            document,
+            mode,
+            editor,
+            selection,
+            playback,
+            opening,
+            caches,
+            steps,
+            panel,
+            outbox,
+        }
+    }
+
+    fn playhead(&mut self) -> Playhead<'_> {
+        Playhead { document: self.document, playback: self.playback }
+    }
+
+    fn editing(&self) -> Editing<'_> {
+        Editing { document: self.document, mode: self.mode, is_opening: self.opening.is_some() }
+    }
+
+    fn outline(&self) -> Outline<'_> {
+        let Self { document, mode, editor, selection, steps, caches, opening, .. } = self;
+        Outline { document, mode, editor, selection, steps, caches, is_opening: opening.is_some() }
     }
 
     /// Handles a message about the list of steps or the setup. Returns true if the run changed.
@@ -127,33 +197,31 @@ impl StoryEditor<'_> {
         match msg {
             // These may put another run on the stage, so the model handles them.
             StoryMsg::FromStart(_) | StoryMsg::BackToOwnRun => {}
-            _ if self.run.mode.is_lesson() => {}
-            StoryMsg::Toggle(id)
-                if self.run.steps.open == Some(id) && self.run.outline().is_at_row(id) =>
-            {
-                self.run.steps.open = None
+            _ if self.mode.is_lesson() => {}
+            StoryMsg::Toggle(id) if self.steps.open == Some(id) && self.outline().is_at_row(id) => {
+                self.steps.open = None
             }
-            StoryMsg::Toggle(id) => self.run.steps.open = self.seek_to_row(id).map(|()| id),
+            StoryMsg::Toggle(id) => self.steps.open = self.seek_to_row(id).map(|()| id),
             StoryMsg::AddAfter(id) => {
-                self.run.panel = self.seek_to_row(id).map_or(self.run.panel, |()| Panel::Network)
+                *self.panel = self.seek_to_row(id).map_or(*self.panel, |()| Panel::Network)
             }
-            StoryMsg::ToggleLine(at) if self.run.steps.open_line == Some(at) => {
-                self.run.steps.open_line = None
+            StoryMsg::ToggleLine(at) if self.steps.open_line == Some(at) => {
+                self.steps.open_line = None
             }
             StoryMsg::ToggleLine(at) => _ = self.open_line(at),
-            StoryMsg::PlaceQuestion(after) => self.run.steps.question_place = Some(after),
+            StoryMsg::PlaceQuestion(after) => self.steps.question_place = Some(after),
             StoryMsg::Text(msg) => return self.update_text(msg),
             StoryMsg::SideBySide => {
-                if let Some(sides) = beside_last_edition(self.run) {
-                    self.run.pause();
-                    self.run.overlays.why = None;
-                    self.run.overlays.editions = Some(Box::new(sides));
+                if let Some(sides) = beside_last_edition(self.document, self.selection) {
+                    self.playback.pause();
+                    self.overlays.why = None;
+                    self.overlays.editions = Some(Box::new(sides));
                 }
             }
-            StoryMsg::ShowAllResults if self.run.cues().has_unplayed_cue() => {}
-            StoryMsg::ShowAllResults => self.run.document.seek_to_edge(),
+            StoryMsg::ShowAllResults if self.editing().cues().has_unplayed_cue() => {}
+            StoryMsg::ShowAllResults => self.playhead().seek_to_edge(),
             StoryMsg::FastClock(client) => return self.set_fast_clock(client).is_some(),
-            _ if !self.run.can_edit() => {}
+            _ if !self.editing().can_edit() => {}
             StoryMsg::Edit(id, edit) => return self.edit_step(id, edit).is_some(),
             StoryMsg::EditLine(at, edit) => return self.edit_line(at, edit).is_some(),
             StoryMsg::Ask(question, answer) => {
@@ -166,34 +234,37 @@ impl StoryEditor<'_> {
     }
 
     fn edit_step(&mut self, id: StepId, edit: RowEdit) -> Option<()> {
-        let original = self.run.original()?;
+        let original = self.editing().original()?;
         let revised = match edit {
-            RowEdit::ToSetup => original.with_step_in_setup(id, &self.run.document, self.outbox)?,
+            RowEdit::ToSetup => original.with_step_in_setup(id, self.document, self.outbox)?,
             edit => original.with_row_edit(id, edit, self.outbox)?,
         };
         self.reviser().replay_story(&original, revised)
     }
 
     fn remove_later_steps(&mut self) -> Option<()> {
-        let original = self.run.original()?;
-        let revised = original.truncated(self.run.steps_before_playhead(&original.run.played));
+        let original = self.editing().original()?;
+        let revised =
+            original.truncated(self.steps.before_playhead(self.document, &original.run.played));
         self.reviser().replay_story(&original, revised)
     }
 
     fn seek_to_row(&mut self, id: StepId) -> Option<()> {
-        self.run.return_from_visit();
-        let end = self.run.outline().end_of_row(id)?;
-        self.run.seek_to_stop(end);
+        if self.commander().player().return_from_visit() {
+            self.steps.forget_rows();
+        }
+        let end = self.outline().end_of_row(id)?;
+        self.playhead().stop_at(end);
         // The next action plays.
-        self.run.playback.hold();
-        self.run.selection.request = None;
-        self.run.steps.open_line = None;
-        let list = self.run.outline().step_list();
+        self.playback.hold();
+        self.selection.request = None;
+        self.steps.open_line = None;
+        let list = self.outline().step_list();
         let op = list.rows.iter().find(|it| it.id == id)?.request;
         if let Some(request) = op.and_then(|op| {
-            self.run.cache.get_mut().ledger(self.run.document.history()).get(OpId(op))
+            self.caches.scene.get_mut().ledger(self.document.history()).get(OpId(op))
         }) {
-            self.run.selection.key = Rc::clone(self.run.document.world().names().key(request.key));
+            self.selection.key = Rc::clone(self.document.world().names().key(request.key));
         }
         Some(())
     }

@@ -389,7 +389,7 @@ proptest! {
         let cursor = model.history().cursor();
         update(&mut model, TimeMsg::JumpToStart);
         let _ = model.scene();
-        model.run.document.seek(crate::sim::story::Stop { at: now, cursor });
+        model.run.playhead().seek(crate::sim::story::Stop { at: now, cursor });
         model.run.selection.window = window;
         model.run.refresh();
         prop_assert_eq!(&*model.scene(), &*before);

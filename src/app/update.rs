@@ -9,8 +9,8 @@ use super::{
     BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request,
     Snapshot, TimeMsg, Tone, ViewMsg,
 };
+use crate::app::MessageMsg;
 use crate::app::actions::split::split;
-use crate::app::lectures::demo::DemoPlayer;
 use crate::app::mode::Mode;
 use crate::app::other_system::{other_systems, replay_on};
 use crate::app::risks::ShowRisk;
@@ -47,7 +47,7 @@ impl Model {
         match msg {
             // A slice of the replays changes nothing else, so the scene stays cached.
             Msg::Compare(CompareMsg::Work) => {
-                self.commander().update_compare(CompareMsg::Work);
+                self.run.update_compare(CompareMsg::Work, &mut self.outbox);
                 if self.run.load.measurement.as_mut().is_some_and(|it| it.work()) {
                     self.run.refresh();
                 }
@@ -92,7 +92,7 @@ impl Model {
             || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
             || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
         let is_setup = matches!(&msg, Msg::Cluster(it) if FormEdit::of(it).is_some())
-            && self.run.is_before_first_step();
+            && self.run.editing().is_before_first_step();
         self.dispatch(if is_setup { msg.for_setup() } else { msg });
         if is_action {
             self.demo_player().follow_demo_rule();
@@ -104,27 +104,26 @@ impl Model {
         self.follow_script();
         if is_action || (self.run.document.time(), self.run.playback.mode) != before {
             Window::of(&mut self.run).turn_page(None);
-            self.run.pace.reset();
+            self.run.playback.pace.reset();
         }
         self.risks.refresh(&self.run);
         fit_window_to_explanation(&mut self.run);
         self.story_editor().follow_text();
-        self.run.lesson_changed();
+        self.run.caches.lesson_changed();
         self.run.refresh();
     }
 
     /// Lets the run's mode react to the moment that playback has reached.
     fn follow_script(&mut self) {
+        self.run.drop_outdated();
         self.player().follow_story();
         match self.run.mode {
             Mode::Workbench => self.risks.hold_at_end(&mut self.run),
             Mode::FirstMinute(_) => self.intro().follow_first_minute(),
             Mode::Lesson(_) => self.tutor().follow_lesson(),
-            Mode::Demo(_) => {
-                DemoPlayer { run: &mut self.run, outbox: &mut self.outbox }
-                    .follow_demo(&mut self.bookmark);
-            }
+            Mode::Demo(_) => self.run.demo_player(&mut self.outbox).follow_demo(&mut self.bookmark),
         }
+        self.run.drop_outdated();
     }
 
     /// Simulates up to `steps` more of the run that is loading. Returns false if none is.
@@ -158,7 +157,7 @@ impl Model {
             }
         }
         if matches!(msg, Msg::Client(..) | Msg::Cluster(_) | Msg::Branch(_)) {
-            self.run.return_to_moves();
+            self.tutor().return_to_moves();
         }
         if moves_on {
             self.run.overlays.other_system = None;
@@ -179,18 +178,23 @@ impl Model {
         let has_changed = match msg {
             Msg::Client(client, msg) => self.commander().act_as_client(client, msg),
             Msg::Cluster(msg) => self.change_cluster(msg),
-            Msg::Message(id, msg) => self.commander().change_message(id, &msg),
+            Msg::Message(id, msg) => {
+                let may_replay =
+                    msg == MessageMsg::NeverHappened && self.run.editing().adds_steps();
+                may_replay && self.run.vary_message(id, None, &mut self.outbox)
+                    || self.commander().change_message(id, &msg)
+            }
             Msg::Branch(BranchMsg::Undo)
-                if self.run.edit_to_undo().is_none() && self.has_replaced_run() =>
+                if self.run.editing().edit_to_undo().is_none() && self.has_replaced_run() =>
             {
                 self.restore_replaced_run()
             }
             Msg::Branch(msg) => self.reviser().change_branches(&msg),
-            Msg::Compare(msg) => self.commander().update_compare(msg),
+            Msg::Compare(msg) => self.run.update_compare(msg, &mut self.outbox),
             Msg::Replay(ReplayMsg::Continue) => self.continue_on_other_system(),
             Msg::Shop(ShopMsg::Load(LoadMsg::RunPoint(index))) => self.run_point(index),
-            Msg::Shop(msg) => self.commander().run_shop(msg),
-            Msg::Change(msg) => self.reviser().update_change(msg),
+            Msg::Shop(msg) => self.run.run_shop(msg, &mut self.outbox),
+            Msg::Change(msg) => self.run.update_change(msg, &mut self.outbox),
             Msg::Values(kind) => self.choose_values(kind),
             Msg::Wait(WaitMsg(length)) => self.commander().wait(length),
             Msg::Loading(_) => self.player().stop_opening(),
@@ -207,7 +211,7 @@ impl Model {
             Msg::Time(msg) => return self.move_time(msg),
             Msg::View(msg) => return self.change_view(msg),
             Msg::Why(msg) => return self.update_why(msg),
-            Msg::Visit(msg) => return self.player().update_visit(msg),
+            Msg::Visit(msg) => return self.run.update_visit(msg, &mut self.outbox),
             Msg::FirstMinute(msg) => return self.update_first_minute(msg),
             Msg::Risk(ShowRisk(risk)) => return self.show_risk(risk),
             Msg::Replay(ReplayMsg::On(preset)) => {
@@ -240,10 +244,15 @@ impl Model {
         {
             return;
         }
-        if msg == TimeMsg::Cue {
-            self.demo_player().play_cue()
-        } else {
-            self.player().move_playhead(msg)
+        match msg {
+            TimeMsg::Cue => self.demo_player().play_cue(),
+            // The message's card takes the place of an explanation.
+            TimeMsg::InspectEvent(event) => {
+                if self.player().inspect_event(event) {
+                    self.run.overlays.why = None;
+                }
+            }
+            msg => self.player().move_playhead(msg),
         }
     }
 
@@ -320,7 +329,7 @@ impl Model {
             ViewMsg::ShowView(view) => self.run.show_view(view),
             ViewMsg::CompareVersion(version) => self.run.selection.compare(version),
             ViewMsg::ChooseKeys(choice) => self.run.choose_keys(choice),
-            ViewMsg::ChoosePair(pair) => self.run.choose_pair(pair),
+            ViewMsg::ChoosePair(pair) => self.commander().choose_pair(pair),
             ViewMsg::PointAtHash(place) => self.run.selection.repair.pointed = place,
             ViewMsg::PinHash(place) => {
                 let pinned = if place == self.run.selection.repair.pinned { None } else { place };
@@ -342,7 +351,7 @@ impl Model {
                 if message.is_some() {
                     self.run.overlays.why = None;
                     // Pause so that the user has time to act on the message.
-                    self.run.pause();
+                    self.run.playback.pause();
                 }
             }
             ViewMsg::SelectRequest(request) => self.run.selection.request = request,
@@ -370,14 +379,14 @@ impl Model {
         let question = match msg {
             WhyMsg::Ask(question) => Some(question),
             WhyMsg::AskAbout(op) => {
-                let ledger = self.run.cache.get_mut().ledger(self.run.document.history());
+                let ledger = self.run.caches.scene.get_mut().ledger(self.run.document.history());
                 Some(Question::about_request(OpId(op), ledger, self.run.document.world()))
             }
             WhyMsg::AskAboutStage => self.scene().headline.as_ref().and_then(|it| it.question),
             WhyMsg::Work => return self.run.overlays.run_forks(self.run.document.history()),
             WhyMsg::Close => return self.run.overlays.close(),
             WhyMsg::Compare(index) => {
-                self.run.pause();
+                self.run.playback.pause();
                 self.run.overlays.open_fork(
                     index,
                     self.run.document.history(),
@@ -428,11 +437,11 @@ impl Model {
             FileMsg::ShareWithStudents => self.share_with_students(),
             FileMsg::ShowCode => {
                 // The QR code covers the stage.
-                self.run.pause();
+                self.run.playback.pause();
                 self.outbox.requests.push(Request::ShowCode(self.shortest_link()));
             }
             FileMsg::Exports(msg) => {
-                self.run.pause();
+                self.run.playback.pause();
                 let preview = self.export_settings.preview(
                     msg,
                     &self.run.view(),

@@ -55,8 +55,8 @@ pub struct Interval {
 pub(super) fn newest(run: &OpenRun, scene: &Scene) -> Vec<VerdictLine> {
     let names = run.document.world().names();
     let Some(key) = names.find_key(&run.selection.key) else { return Vec::new() };
-    let mut cache = run.cache.borrow_mut();
-    let findings = &mut run.findings.borrow_mut();
+    let mut cache = run.caches.scene.borrow_mut();
+    let findings = &mut run.caches.findings.borrow_mut();
     lines(
         run.document.history(),
         cache.ledger(run.document.history()),

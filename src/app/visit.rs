@@ -5,6 +5,8 @@ mod clip;
 mod tests;
 
 use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
+use crate::app::state::caches::Replaced;
 use crate::app::state::playback::GAP_US_MAX;
 use crate::app::time_travel::play::RunPlayer;
 use crate::app::{PageView, Playback, Speed, TimeMsg, VisitMsg};
@@ -20,7 +22,7 @@ use std::rc::Rc;
 
 /// The shopper's visit that the user is watching. A visit is a get, a put and a second get of one cart.
 #[derive(Debug)]
-pub(super) struct Visit {
+pub(in crate::app) struct Visit {
     clip: Clip,
     cart: Rc<str>,
     before: Before,
@@ -49,7 +51,7 @@ pub(crate) struct WatchedVisit {
 
 impl WatchedVisit {
     pub(crate) fn of(run: &OpenRun) -> Option<WatchedVisit> {
-        let Visit { clip, cart, .. } = run.visit.as_deref()?;
+        let Visit { clip, cart, .. } = run.playback.visit.as_deref()?;
         let title = words::watching(clip.fate, cart);
         Some(WatchedVisit { second: Second::number_at(clip.sample.began), title })
     }
@@ -64,21 +66,37 @@ impl Visit {
 
 impl OpenRun {
     pub(super) fn return_from_visit(&mut self) {
-        let Some(before) = self.end_visit() else { return };
-        self.pause();
-        self.document.seek(Stop { at: before.time, cursor: before.cursor });
-        if before.was_playing {
-            self.playback.mode = self.document.playing_mode();
+        if self.player(&mut Outbox::default()).return_from_visit() {
+            self.refresh();
         }
     }
 
-    /// Stops watching the shopper's visit, and leaves playback where it is.
-    fn stop_watching(&mut self) {
-        self.end_visit();
+    pub(super) fn update_visit(&mut self, msg: VisitMsg, outbox: &mut Outbox) {
+        match msg {
+            VisitMsg::Watch(second) => {
+                let is_watching = self.playback.visit.is_some();
+                let window = self.timeline.window_before.filter(|_| !is_watching);
+                self.player(outbox).watch_visit(second, window);
+            }
+            VisitMsg::Leave => self.return_from_visit(),
+        }
+    }
+}
+
+impl RunPlayer<'_> {
+    /// Goes back to where playback was before the visit. Returns false if the user is watching none.
+    pub(super) fn return_from_visit(&mut self) -> bool {
+        let Some(before) = self.end_visit() else { return false };
+        self.playhead().stop_at(Stop { at: before.time, cursor: before.cursor });
+        if before.was_playing {
+            self.playback.mode = self.document.playing_mode();
+        }
+        true
     }
 
+    /// Stops watching the shopper's visit, and leaves playback where it is.
     fn end_visit(&mut self) -> Option<Before> {
-        let Visit { cart, before, .. } = *self.visit.take()?;
+        let Visit { cart, before, .. } = *self.playback.visit.take()?;
         self.document.unwatch();
         let selection = &mut self.selection;
         // A client's request may have just chosen another key.
@@ -90,84 +108,75 @@ impl OpenRun {
         selection.message = None;
         selection.compared.clear();
         self.playback.set_speed(before.speed);
-        self.clear_trace_caches();
+        self.clear_caches(Replaced::Trace);
         Some(before)
     }
-}
 
-impl RunPlayer<'_> {
-    pub(super) fn update_visit(&mut self, msg: VisitMsg) {
-        match msg {
-            VisitMsg::Watch(second) => _ = self.watch_visit(second),
-            VisitMsg::Leave => self.run.return_from_visit(),
-        }
-    }
-
-    fn watch_visit(&mut self, number: u64) -> Option<()> {
-        let seconds = self.run.document.history().edge_world().shop()?.seconds();
+    /// `window` is the timeline's from before an explanation changed it.
+    fn watch_visit(&mut self, number: u64, window: Option<TimeWindow>) -> Option<()> {
+        let seconds = self.document.history().edge_world().shop()?.seconds();
         let second = seconds.iter().find(|second| second.number == number)?;
         let fate = second.worst()?;
         let sample = second.sample(fate)?;
-        self.run.return_from_visit();
-        self.run.document.watch(sample);
-        let Some(clip) = Clip::of(fate, sample, self.run.document.history().whole_trace()) else {
-            self.run.document.unwatch();
+        self.return_from_visit();
+        self.document.watch(sample);
+        let Some(clip) = Clip::of(fate, sample, self.document.history().whole_trace()) else {
+            self.document.unwatch();
             return None;
         };
         let before = Before {
-            cursor: self.run.document.history().cursor(),
-            time: self.run.document.time(),
-            was_playing: !self.run.playback.is_paused(),
-            speed: self.run.playback.speed(),
-            key: Rc::clone(&self.run.selection.key),
-            request: self.run.selection.request,
-            window: self.run.timeline.window_before.unwrap_or(self.run.selection.window),
+            cursor: self.document.history().cursor(),
+            time: self.document.time(),
+            was_playing: !self.playback.is_paused(),
+            speed: self.playback.speed(),
+            key: Rc::clone(&self.selection.key),
+            request: self.selection.request,
+            window: window.unwrap_or(self.selection.window),
         };
-        self.run.clear_trace_caches();
-        self.run.seek_to_event(clip.first_event);
-        let selection = &mut self.run.selection;
-        selection.key = Rc::clone(self.run.document.world().names().key(sample.key));
-        selection.window = TimeWindow::Around(self.run.document.time(), sample.ended);
+        self.clear_caches(Replaced::Trace);
+        self.playhead().stop_at_event(clip.first_event);
+        let selection = &mut *self.selection;
+        selection.key = Rc::clone(self.document.world().names().key(sample.key));
+        selection.window = TimeWindow::Around(self.document.time(), sample.ended);
         selection.node = None;
         selection.message = None;
         selection.compared.clear();
         if selection.view == PageView::Keys {
             selection.view = PageView::Ring;
         }
-        selection.request = Some(clip.request_at(self.run.document.history()).0);
-        self.run.playback.set_speed(Speed::COMMON);
-        self.run.playback.mode = Playback::Playing;
-        self.run.visit =
-            Some(Box::new(Visit { clip, cart: Rc::clone(&self.run.selection.key), before }));
+        selection.request = Some(clip.request_at(self.document.history()).0);
+        self.playback.set_speed(Speed::COMMON);
+        self.playback.mode = Playback::Playing;
+        self.playback.visit =
+            Some(Box::new(Visit { clip, cart: Rc::clone(&self.selection.key), before }));
         Some(())
     }
 
     /// Stops watching the shopper's visit once the run has changed, or playback has left the replayed stretch.
     pub(super) fn follow_visit(&mut self) {
-        let Some(visit) = &self.run.visit else { return };
-        let plays_on =
-            !self.run.playback.is_paused() && self.run.document.time() > visit.clip.sample.ended;
+        let Some(visit) = &self.playback.visit else { return };
+        let plays_on = !self.playback.is_paused() && self.document.time() > visit.clip.sample.ended;
         if plays_on
-            || self.run.playback.fast_forward_end().is_some()
-            || !self.run.document.history().is_in_excerpt(self.run.document.time())
+            || self.playback.fast_forward_end().is_some()
+            || !self.document.history().is_in_excerpt(self.document.time())
         {
-            self.run.stop_watching();
+            self.end_visit();
         }
     }
 
     /// Handles a playback message while the user watches one shopper's visit. It skips the hidden steps of all other
     /// shoppers. Returns false if the message should be handled as usual.
     pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
-        let Some(clip) = self.run.visit.as_ref().map(|visit| visit.clip) else { return false };
-        let is_playing = !self.run.playback.is_paused();
-        let request = clip.request_at(self.run.document.history());
-        let next_at = clip.next_at(self.run.document.history());
+        let Some(clip) = self.playback.visit.as_ref().map(|visit| visit.clip) else { return false };
+        let is_playing = !self.playback.is_paused();
+        let request = clip.request_at(self.document.history());
+        let next_at = clip.next_at(self.document.history());
         match msg {
             TimeMsg::Frame(passed_us) if is_playing => {
                 let us =
-                    passed_us.min(GAP_US_MAX) * self.run.playback.speed().us_a_second() / 1_000_000;
-                let after = |pace| self.run.document.time() + SimDuration::from_us(us * pace);
-                let to = match clip.is_waiting(self.run.document.history()) {
+                    passed_us.min(GAP_US_MAX) * self.playback.speed().us_a_second() / 1_000_000;
+                let after = |pace| self.document.time() + SimDuration::from_us(us * pace);
+                let to = match clip.is_waiting(self.document.history()) {
                     true => after(clip.waiting_pace()).min(next_at).max(after(1)),
                     false => after(1),
                 };
@@ -175,43 +184,43 @@ impl RunPlayer<'_> {
             }
             TimeMsg::Tick if is_playing => self.play_visit_to(clip, next_at),
             TimeMsg::StepForward => match self.next_shown().map(|event| event.number) {
-                Some(event) => self.run.seek_to_event(event),
+                Some(event) => self.playhead().stop_at_event(event),
                 None => {
-                    self.run.stop_watching();
+                    self.end_visit();
                     self.step_forward();
                 }
             },
             TimeMsg::Play | TimeMsg::TogglePlay if !is_playing => {
-                if self.run.document.history().has_passed(clip.sample.ended) {
-                    self.run.stop_watching();
-                } else if self.run.document.time() < clip.start {
-                    self.run.seek_to_event(clip.first_event);
+                if self.document.history().has_passed(clip.sample.ended) {
+                    self.end_visit();
+                } else if self.document.time() < clip.start {
+                    self.playhead().stop_at_event(clip.first_event);
                 }
                 self.play();
             }
             TimeMsg::StepBack => self.step_back_in_visit(),
             _ => return false,
         }
-        let now = clip.request_at(self.run.document.history());
-        if now != request && self.run.visit.is_some() {
-            self.run.selection.request = Some(now.0);
+        let now = clip.request_at(self.document.history());
+        if now != request && self.playback.visit.is_some() {
+            self.selection.request = Some(now.0);
         }
         true
     }
 
     fn next_shown(&self) -> Option<&TraceEvent> {
         let future =
-            &self.run.document.history().whole_trace()[self.run.document.history().trace().len()..];
-        future.iter().find(|event| is_step(self.run.document.history(), event))
+            &self.document.history().whole_trace()[self.document.history().trace().len()..];
+        future.iter().find(|event| is_step(self.document.history(), event))
     }
 
     fn step_back_in_visit(&mut self) {
-        let mut past = self.run.document.history().trace().iter().rev();
+        let mut past = self.document.history().trace().iter().rev();
         let last = past.find(|event| {
-            event.at < self.run.document.time() && is_step(self.run.document.history(), event)
+            event.at < self.document.time() && is_step(self.document.history(), event)
         });
         match last.map(|event| event.number) {
-            Some(event) => self.run.seek_to_event(event),
+            Some(event) => self.playhead().stop_at_event(event),
             None => self.step_back(),
         }
     }
@@ -220,12 +229,12 @@ impl RunPlayer<'_> {
         let mut to = to.min(clip.sample.ended);
         if let Some((_, resumes)) = clip.gap.filter(|gap| (gap.0..gap.1).contains(&to)) {
             to = resumes;
-            self.run.document.seek_to(resumes);
+            self.playhead().seek_to(resumes);
         }
         // Simulating a new step would end the excerpt.
-        self.run.document.play_recorded_to(to);
-        if self.run.document.time() == clip.sample.ended {
-            self.run.pause();
+        self.playhead().play_recorded_to(to);
+        if self.document.time() == clip.sample.ended {
+            self.playback.pause();
         }
     }
 }

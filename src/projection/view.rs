@@ -1,6 +1,7 @@
 //! The inputs to a scene.
 
 use super::timeline::{TimeWindow, Zoom};
+use crate::scene::RungChoice;
 use crate::scene::{FlightRole, KeysChoice, RepairChoice, Size, StageNeeds, StageView, Withheld};
 use crate::sim::history::History;
 use crate::time::SimTime;
@@ -25,6 +26,8 @@ pub struct Selection {
     /// hides clocks.
     pub key_alias: Option<Rc<str>>,
     pub view: StageView,
+    /// The guarantee that the user has picked in the History view.
+    pub rung: Option<RungChoice>,
     /// The versions picked for comparison, oldest pick first.
     pub compared: Vec<u32>,
     pub keys: KeysChoice,
@@ -95,6 +98,7 @@ impl Default for Selection {
             key: Rc::from(""),
             key_alias: None,
             view: StageView::default(),
+            rung: None,
             compared: Vec::new(),
             keys: KeysChoice::default(),
             repair: RepairChoice::default(),

@@ -25,21 +25,19 @@ impl Commander<'_> {
             ClientMsg::Merge(rule) => return self.merge(client, &rule),
             ClientMsg::TypeKey(text) => self.type_key(client, &text),
             ClientMsg::AddItem(text) => self.add_item(client, &text),
-            ClientMsg::RemoveItem(text) => self.run.editor.remove_item(client, &text),
+            ClientMsg::RemoveItem(text) => self.editor.remove_item(client, &text),
             ClientMsg::ChooseCoordinator(node) => {
-                self.run.editor.choose_coordinator(client, node, self.run.document.world())
+                self.editor.choose_coordinator(client, node, self.document.world())
             }
             ClientMsg::AskOnce(node, msg) => {
-                self.run.editor.coordinator_override = Some(NodeId(node));
+                self.editor.coordinator_override = Some(NodeId(node));
                 let has_changed = self.act_as_client(client, *msg);
-                self.run.editor.coordinator_override = None;
+                self.editor.coordinator_override = None;
                 return has_changed;
             }
             ClientMsg::ForgetContext => self.forget_context(client),
-            ClientMsg::SetConditional(is_on) => self.run.editor.set_conditional(client, is_on),
-            ClientMsg::SetBlind(is_on) => {
-                self.run.editor.set_blind(client, is_on, &mut self.run.selection)
-            }
+            ClientMsg::SetConditional(is_on) => self.editor.set_conditional(client, is_on),
+            ClientMsg::SetBlind(is_on) => self.editor.set_blind(client, is_on, self.selection),
             ClientMsg::PutProposed => return self.put_proposed(client),
             ClientMsg::TryAgain => return self.put_again(client),
             ClientMsg::SerialGet => return self.serial_get(client),
@@ -52,23 +50,22 @@ impl Commander<'_> {
 
     /// Starts an operation on the key that the client has selected. Returns true on success.
     pub(super) fn invoke(&mut self, client: u16, operation: ClientOp) -> bool {
-        let Some(draft) = self.run.editor.draft(client) else { return false };
+        let Some(draft) = self.editor.draft(client) else { return false };
         let key = Rc::clone(&draft.key);
         if key.is_empty() {
-            let name = self.run.document.world().names().client(ClientId(client));
+            let name = self.document.world().names().client(ClientId(client));
             self.outbox.notify(Tone::Warning, log::no_key(name));
             return false;
         }
-        self.run.look_at(Rc::clone(&key));
-        let via = self.run.editor.via(client, self.run.document.world());
+        self.selection.key = Rc::clone(&key);
+        let via = self.editor.via(client, self.document.world());
         // A lesson's move and a request that was dropped on a node mean that very node.
-        let fails_over = via.is_some()
-            && self.run.editor.coordinator_override.is_none()
-            && !self.run.mode.is_lesson();
-        let op = self.run.document.world().next_op();
+        let fails_over =
+            via.is_some() && self.editor.coordinator_override.is_none() && !self.mode.is_lesson();
+        let op = self.document.world().next_op();
         let is_delete = matches!(operation, ClientOp::Put { value: Value::Tombstone, .. });
         // A lesson's get replaces the cart whole, so that the stage matches the lesson's text.
-        let settles_cart = matches!(operation, ClientOp::Put { .. }) || self.run.mode.is_lesson();
+        let settles_cart = matches!(operation, ClientOp::Put { .. }) || self.mode.is_lesson();
         let mut invocation = Invocation {
             client: ClientId(client),
             key,
@@ -77,27 +74,27 @@ impl Commander<'_> {
             operation,
             needed: Needed::default(),
         };
-        invocation.drop_unused_via(&self.run.document.world().cluster().policy);
+        invocation.drop_unused_via(&self.document.world().cluster().policy);
         // Make the inspector show the new request.
-        self.run.selection.request = None;
-        self.run.selection.blind_clients.retain(|blind| *blind != client);
+        self.selection.request = None;
+        self.selection.blind_clients.retain(|blind| *blind != client);
         let is_sent = self.act(Command::Invoke(invocation));
         if is_sent {
-            self.run.editor.note_request(client, settles_cart);
+            self.editor.note_request(client, settles_cart);
         }
-        if is_sent && is_delete && !self.run.mode.is_lesson() {
-            self.run.editor.empty_cart(client);
+        if is_sent && is_delete && !self.mode.is_lesson() {
+            self.editor.empty_cart(client);
         }
         if is_sent && fails_over {
-            self.run.editor.await_connection(client, op);
+            self.editor.await_connection(client, op);
         }
         is_sent
     }
 
     pub(in crate::app) fn get(&mut self, client: u16) -> bool {
         let is_sent = self.invoke(client, ClientOp::GET);
-        if is_sent && self.run.has_scripted_carts() {
-            self.run.editor.await_read(client, self.run.document.world());
+        if is_sent && self.mode.has_scripted_carts(self.document.history()) {
+            self.editor.await_read(client, self.document.world());
         }
         is_sent
     }
@@ -106,18 +103,15 @@ impl Commander<'_> {
         if let Some(is_sent) = self.put_update(client) {
             return is_sent;
         }
-        if let Some(text) = self.run.editor.draft(client).and_then(|draft| draft.next_text()) {
+        if let Some(text) = self.editor.draft(client).and_then(|draft| draft.next_text()) {
             return self.put_text(client, &text);
         }
         // On a projector, two equal carts would look like one version.
-        if self.run.selection.is_large
-            && !self.run.mode.is_lesson()
-            && !self.run.mode.is_first_minute()
-        {
-            self.run.editor.add_proposal(client, self.run.document.history());
+        if self.selection.is_large && !self.mode.is_lesson() && !self.mode.is_first_minute() {
+            self.editor.add_proposal(client, self.document.history());
         }
-        self.run.mode.vary_cart(client, &mut self.run.editor, self.run.document.history());
-        let Some(draft) = self.run.editor.draft(client) else { return false };
+        self.mode.vary_cart(client, self.editor, self.document.history());
+        let Some(draft) = self.editor.draft(client) else { return false };
         let value = Value::cart(draft.items.iter().map(AsRef::as_ref));
         self.write(client, value)
     }
@@ -129,7 +123,7 @@ impl Commander<'_> {
             return false;
         }
         let is_sent = self.write(client, Value::Text(text.into()));
-        if is_sent && let Some(draft) = self.run.editor.draft_mut(client) {
+        if is_sent && let Some(draft) = self.editor.draft_mut(client) {
             draft.item = Rc::default();
         }
         is_sent
@@ -140,12 +134,12 @@ impl Commander<'_> {
     }
 
     pub(super) fn write(&mut self, client: u16, value: Value) -> bool {
-        if let Some(condition) = self.run.forms().condition(client)
+        if let Some(condition) = self.forms().condition(client)
             && !value.is_tombstone()
         {
             return self.invoke(client, ClientOp::put_if(value, condition));
         }
-        let is_blind = self.run.selection.blind_clients.contains(&client);
+        let is_blind = self.selection.blind_clients.contains(&client);
         let context =
             if is_blind { WriteContext::Given(VectorClock::new()) } else { WriteContext::Last };
         self.invoke(client, ClientOp::put(value, context))
@@ -153,8 +147,8 @@ impl Commander<'_> {
 
     /// Writes a version that replaces the siblings the client has read.
     pub(in crate::app) fn merge(&mut self, client: u16, rule: &MergeChoice) -> bool {
-        let Some(value) = self.run.forms().merged(client, rule) else {
-            let name = self.run.document.world().names().client(ClientId(client));
+        let Some(value) = self.forms().merged(client, rule) else {
+            let name = self.document.world().names().client(ClientId(client));
             self.outbox.notify(Tone::Warning, log::nothing_to_merge(name));
             return false;
         };
@@ -162,12 +156,12 @@ impl Commander<'_> {
             MergeChoice::Union => ClientOp::Merge(command::MergeRule::Union),
             // Keeping a tombstone means deleting with the context of all siblings.
             MergeChoice::Keep(_) if value.is_tombstone() => {
-                ClientOp::put(value.clone(), self.run.forms().context_of_all_siblings(client))
+                ClientOp::put(value.clone(), self.forms().context_of_all_siblings(client))
             }
             MergeChoice::Keep(_) => ClientOp::Merge(command::MergeRule::Keep(value.clone())),
         };
         let loss = match rule {
-            MergeChoice::Keep(kept) => self.run.forms().loss_of_keeping(client, *kept),
+            MergeChoice::Keep(kept) => self.forms().loss_of_keeping(client, *kept),
             MergeChoice::Union => None,
         };
         let is_sent = self.invoke(client, operation);
@@ -176,7 +170,7 @@ impl Commander<'_> {
         }
         if is_sent
             && let Value::Cart(items) = value
-            && let Some(draft) = self.run.editor.draft_mut(client)
+            && let Some(draft) = self.editor.draft_mut(client)
         {
             draft.items = items.to_vec();
         }
@@ -184,11 +178,11 @@ impl Commander<'_> {
     }
 
     fn forget_context(&mut self, client: u16) {
-        let Some(draft) = self.run.editor.draft(client) else { return };
+        let Some(draft) = self.editor.draft(client) else { return };
         let key = Rc::clone(&draft.key);
-        self.run.look_at(key);
-        if !self.run.selection.blind_clients.contains(&client) {
-            self.run.selection.blind_clients.push(client);
+        self.selection.key = key;
+        if !self.selection.blind_clients.contains(&client) {
+            self.selection.blind_clients.push(client);
         }
     }
 
@@ -196,21 +190,21 @@ impl Commander<'_> {
         if text.len() > NAME_BYTES_MAX as usize {
             return self.outbox.notify(Tone::Warning, log::too_long(NAME_BYTES_MAX));
         }
-        self.run.editor.set_key(client, text.into(), &mut self.run.selection);
-        self.run.editor.fill_in_names(self.run.document.world());
-        self.run.steps.followed = None;
+        self.editor.set_key(client, text.into(), self.selection);
+        self.editor.fill_in_names(self.document.world());
+        self.editor.followed = None;
     }
 
     pub(in crate::app) fn select_key(&mut self, key: Rc<str>) {
-        for client in 0..narrow::<u16>(self.run.editor.drafts().len()) {
+        for client in 0..narrow::<u16>(self.editor.drafts().len()) {
             self.type_key(client, &key);
         }
-        self.run.look_at(key);
+        self.selection.key = key;
     }
 
     /// Adds the comma-separated items in `text` to the client's cart.
     pub(in crate::app) fn add_item(&mut self, client: u16, text: &str) {
-        if !list::items(text, &[]).into_iter().all(|item| self.run.editor.add_item(client, item)) {
+        if !list::items(text, &[]).into_iter().all(|item| self.editor.add_item(client, item)) {
             self.outbox.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));
         }
     }

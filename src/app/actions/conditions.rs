@@ -8,10 +8,10 @@ use crate::text::log;
 
 impl Commander<'_> {
     pub(super) fn serial_get(&mut self, client: u16) -> bool {
-        let done = self.run.document.world().cluster().policy.runs_paxos()
+        let done = self.document.world().cluster().policy.runs_paxos()
             && self.invoke(client, ClientOp::SERIAL_GET);
-        if done && self.run.has_scripted_carts() {
-            self.run.editor.await_read(client, self.run.document.world());
+        if done && self.mode.has_scripted_carts(self.document.history()) {
+            self.editor.await_read(client, self.document.world());
         }
         done
     }
@@ -19,13 +19,13 @@ impl Commander<'_> {
     /// Retries a put whose condition failed. For a cart, it adds and removes the same items, starting from the value
     /// that the reply showed.
     pub(super) fn put_again(&mut self, client: u16) -> bool {
-        let Some(value) = self.run.forms().redone(client) else { return false };
+        let Some(value) = self.forms().redone(client) else { return false };
         let bytes: usize = value.items().iter().map(|item| item.len()).sum();
         if value.items().len() > ITEMS_MAX as usize || bytes > VALUE_BYTES_MAX as usize {
             self.outbox.notify(crate::app::Tone::Warning, log::too_long(VALUE_BYTES_MAX));
             return false;
         }
-        if let Some(draft) = self.run.editor.draft_mut(client) {
+        if let Some(draft) = self.editor.draft_mut(client) {
             draft.is_conditional = true;
             if let Value::Cart(items) = &value {
                 draft.items = items.to_vec();

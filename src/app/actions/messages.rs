@@ -15,18 +15,13 @@ use std::rc::Rc;
 
 impl Commander<'_> {
     fn operator(&mut self) -> Operator<'_> {
-        Operator { document: &self.run.document, mode: &self.run.mode, outbox: self.outbox }
+        Operator { document: self.document, mode: self.mode, outbox: self.outbox }
     }
 
     /// Applies an action to a message. Returns false if the ID is unknown or the action doesn't apply.
     pub(in crate::app) fn change_message(&mut self, id: u64, msg: &MessageMsg) -> bool {
         let id = FlightId(id);
         let command = match msg {
-            MessageMsg::NeverHappened
-                if self.run.adds_steps() && self.reviser().vary_message(id.0, None).is_some() =>
-            {
-                return true;
-            }
             MessageMsg::NeverHappened => return self.never_happened(id),
             MessageMsg::Deliver => Command::Deliver(id),
             MessageMsg::Drop => Command::Drop(id),
@@ -38,7 +33,7 @@ impl Commander<'_> {
                 None => return false,
             },
         };
-        let world = self.run.document.world();
+        let world = self.document.world();
         let arrives = world.in_hand(id).is_some_and(|flight| world.loss_ahead(flight).is_none());
         arrives && self.act(command)
     }
@@ -46,31 +41,32 @@ impl Commander<'_> {
     /// Creates a branch in which a past message is dropped as soon as it is sent. Returns false if the
     /// message was never in flight.
     fn never_happened(&mut self, id: FlightId) -> bool {
-        let sent = self.run.document.history().trace().iter().rev().find_map(|event| match &event
-            .kind
-        {
-            TraceKind::Sent(flight) if flight.id == id => Some((event.number, Rc::clone(flight))),
-            _ => None,
-        });
+        let sent =
+            self.document.history().trace().iter().rev().find_map(|event| match &event.kind {
+                TraceKind::Sent(flight) if flight.id == id => {
+                    Some((event.number, Rc::clone(flight)))
+                }
+                _ => None,
+            });
         let Some((event, flight)) = sent.filter(|(_, flight)| flight.takes_time()) else {
             return false;
         };
-        let here = self.run.document.here();
-        let parent = Rc::clone(self.run.document.history().branch_name());
-        let branch = self.run.document.history().current();
-        self.run.document.seek_to_event(event);
+        let here = self.document.here();
+        let parent = Rc::clone(self.document.history().branch_name());
+        let branch = self.document.history().current();
+        self.player().playhead().seek_to_event(event);
         let drop = Command::Drop(id);
         if !self.allows(&drop) || !self.player().apply_at_playhead(vec![drop]) {
-            self.run.document.seek(here);
+            self.player().playhead().seek(here);
             return false;
         }
-        self.run.pause();
+        self.playback.pause();
         // Dropping a message at the live edge doesn't create a branch.
-        if self.run.document.history().current() == branch {
+        if self.document.history().current() == branch {
             return true;
         }
-        let message = log::the_message(self.run.document.world().names(), &flight);
-        self.run.apply(Edit::NameBranch(&log::branch_without(&message)), self.outbox);
+        let message = log::the_message(self.document.world().names(), &flight);
+        self.document.edit(Edit::NameBranch(&log::branch_without(&message)), self.outbox);
         let at = page::time(flight.sent_at);
         self.outbox.notify_of_branch(log::never_came(&message, &at, &parent));
         true
@@ -78,10 +74,10 @@ impl Commander<'_> {
 
     /// Delivers the oldest visible held message that can arrive. If there is none, tells the user and returns false.
     pub(in crate::app) fn deliver_next(&mut self) -> bool {
-        let world = self.run.document.world();
+        let world = self.document.world();
         let next = world
             .held()
-            .find(|flight| self.run.motion().shows(flight) && world.loss_ahead(flight).is_none());
+            .find(|flight| self.motion().shows(flight) && world.loss_ahead(flight).is_none());
         match next.map(|flight| flight.id) {
             Some(id) => self.act(Command::Deliver(id)),
             None => {

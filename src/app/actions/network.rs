@@ -42,7 +42,7 @@ impl Operator<'_> {
 impl Commander<'_> {
     /// Makes `rule` its link's only one. Returns true if the run changed.
     pub(in crate::app) fn set_link(&mut self, rule: LinkRule) -> bool {
-        let rules = &self.run.document.world().faults().rules;
+        let rules = &self.document.world().faults().rules;
         let mut of_link = rules.iter().filter(|one| (one.from, one.to) == (rule.from, rule.to));
         let first = of_link.next();
         let second = of_link.next();

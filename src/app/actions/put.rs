@@ -71,31 +71,29 @@ fn option(
 impl Commander<'_> {
     /// Puts the client's cart, or pauses and asks if that would drop a sibling. Returns true if it put.
     pub(super) fn put_or_ask(&mut self, client: u16) -> bool {
-        let Some(choice) = self.run.forms().choice_for(client) else { return self.put(client) };
-        let via = self.run.editor.coordinator_override;
-        let was_playing = !self.run.playback.is_paused();
-        self.run.editor.waiting_put =
-            Some(WaitingPut { via, was_playing, choice: Rc::new(choice) });
+        let Some(choice) = self.forms().choice_for(client) else { return self.put(client) };
+        let via = self.editor.coordinator_override;
+        let was_playing = !self.playback.is_paused();
+        self.editor.waiting_put = Some(WaitingPut { via, was_playing, choice: Rc::new(choice) });
         // Another reply would change what the put replaces.
-        self.run.pause();
+        self.playback.pause();
         false
     }
 
     pub(super) fn put_proposed(&mut self, client: u16) -> bool {
-        if self.run.forms().proposed_item(client).is_some() {
-            self.run.editor.add_proposal(client, self.run.document.history());
+        if self.forms().proposed_item(client).is_some() {
+            self.editor.add_proposal(client, self.document.history());
         }
         self.put_or_ask(client)
     }
 
     /// Sends or cancels a put, once the user has chosen what to do about its siblings. Returns true if the put was sent.
     pub(super) fn answer_put(&mut self, client: u16, answer: PutAnswer) -> bool {
-        let Some(put) = self.run.editor.waiting_put.take_if(|put| put.choice.client == client)
-        else {
+        let Some(put) = self.editor.waiting_put.take_if(|put| put.choice.client == client) else {
             return false;
         };
         if put.was_playing {
-            self.run.playback.mode = self.run.document.playing_mode();
+            self.playback.mode = self.document.playing_mode();
         }
         let chosen = put.choice.options.iter().find(|option| option.answer == answer);
         let Some(PutOption { items, .. }) = chosen else { return false };
@@ -104,10 +102,10 @@ impl Commander<'_> {
             self.outbox.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));
             return false;
         }
-        self.run.editor.coordinator_override = put.via;
+        self.editor.coordinator_override = put.via;
         let is_sent = self.write(client, Value::cart(items.iter().map(AsRef::as_ref)));
-        self.run.editor.coordinator_override = None;
-        if is_sent && let Some(draft) = self.run.editor.draft_mut(client) {
+        self.editor.coordinator_override = None;
+        if is_sent && let Some(draft) = self.editor.draft_mut(client) {
             draft.items.clone_from(items);
         }
         is_sent

@@ -15,7 +15,7 @@ impl Commander<'_> {
     /// Keeps the pair of `trees` on the stage, and switches the clients to the key that they show.
     pub(in crate::app) fn keep_trees(&mut self, trees: &ShownTrees) {
         // Another key would otherwise bring its own replicas.
-        self.run.choose_pair(trees.pair);
+        self.choose_pair(trees.pair);
         trees.key.iter().for_each(|key| self.select_key(Rc::clone(key)));
     }
 
@@ -24,8 +24,8 @@ impl Commander<'_> {
     pub(in crate::app) fn change_shown_key(&mut self, trees: &ShownTrees) -> bool {
         let Some(name) = &trees.key else { return false };
         self.keep_trees(trees);
-        self.run.editor.follow_values(self.run.document.history());
-        let world = self.run.document.world();
+        self.editor.follow_values(self.document.history());
+        let world = self.document.world();
         let key = world.names().key_or_unused(name);
         let copy = |node| world.node(node)?.store().get(key.id, Replica::own(node)).cloned();
         let copy = trees.pair.into_iter().map(NodeId).find_map(copy).unwrap_or_default();
@@ -35,7 +35,7 @@ impl Commander<'_> {
             true => items.retain(|item| *item != ITEM),
             false => items.push(ITEM),
         }
-        let Some(draft) = self.run.editor.draft_mut(0) else { return false };
+        let Some(draft) = self.editor.draft_mut(0) else { return false };
         let value =
             draft.next_text().map_or_else(|| Value::cart(items), |text| Value::Text(text.into()));
         (draft.items, draft.item) = (value.items().to_vec(), Rc::default());

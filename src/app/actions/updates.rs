@@ -60,8 +60,7 @@ impl Commander<'_> {
                 return false;
             }
             UpdateMsg::TypeItem(text) => {
-                self.run
-                    .editor
+                self.editor
                     .draft_mut(client)
                     .into_iter()
                     .for_each(|it| it.item = text.as_str().into());
@@ -74,9 +73,9 @@ impl Commander<'_> {
     /// Handles Put on a set or a counter by sending an add or an increment. Returns whether it was sent, or `None` for
     /// a plain key.
     pub(super) fn put_update(&mut self, client: u16) -> Option<bool> {
-        let draft = Rc::clone(self.run.editor.draft(client)?);
+        let draft = Rc::clone(self.editor.draft(client)?);
         let form =
-            self.run.cache.borrow_mut().key_form(self.run.document.history(), client, &draft.key);
+            self.caches.scene.borrow_mut().key_form(self.document.history(), client, &draft.key);
         let update = match (draft.data_type(&form), draft.item.trim()) {
             (DataType::Plain, _) => return None,
             (DataType::Counter, _) => Update::Increment(1),
@@ -89,7 +88,7 @@ impl Commander<'_> {
         };
         let is_sent = self.invoke(client, ClientOp::Update(update));
         if is_sent {
-            self.run.editor.draft_mut(client)?.item = Rc::default();
+            self.editor.draft_mut(client)?.item = Rc::default();
         }
         Some(is_sent)
     }
@@ -97,8 +96,8 @@ impl Commander<'_> {
     /// Sets the data type for every client that uses this client's key. A written key can't change its type, so the
     /// clients may move to another key.
     fn choose_type(&mut self, client: u16, wanted: DataType) -> Option<()> {
-        let old = Rc::clone(&self.run.editor.draft(client)?.key);
-        let types = self.run.document.key_types();
+        let old = Rc::clone(&self.editor.draft(client)?.key);
+        let types = self.document.key_types();
         let fits = |key: &Rc<str>| types.of_key(key).is_none_or(|is| is == wanted);
         // A counter named "cart" would confuse, and so would a cart named "likes".
         let confusing_name = key_name(
@@ -106,7 +105,7 @@ impl Commander<'_> {
             0,
         );
         let own = Some(Rc::clone(&old)).filter(|old| !old.starts_with(&*confusing_name));
-        let values = self.run.editor.draft(client)?.plain_values();
+        let values = self.editor.draft(client)?.plain_values();
         let is_number = (wanted, values) == (DataType::Plain, ValueKind::Numbers);
         let usual = is_number.then(|| values.usual_key().into());
         let key = own
@@ -114,10 +113,10 @@ impl Commander<'_> {
             .chain(usual)
             .chain((0..).map(|count| key_name(wanted, count)))
             .find(fits)?;
-        for client in 0..narrow::<u16>(self.run.editor.drafts().len()) {
-            if self.run.editor.draft(client)?.key == old {
+        for client in 0..narrow::<u16>(self.editor.drafts().len()) {
+            if self.editor.draft(client)?.key == old {
                 self.type_key(client, &key);
-                let draft = self.run.editor.draft_mut(client)?;
+                let draft = self.editor.draft_mut(client)?;
                 (draft.wanted, draft.values) = (wanted, values);
                 draft.values_before = (wanted != DataType::Plain).then_some(values);
             }
@@ -127,11 +126,11 @@ impl Commander<'_> {
 
     /// Returns false, with a notice, if a command would mix types on a key.
     pub(super) fn fits_types(&mut self, command: &Command) -> bool {
-        let done = self.run.document.history().done().iter().map(|logged| &*logged.command);
+        let done = self.document.history().done().iter().map(|logged| &*logged.command);
         if !done.chain([command]).any(is_update) {
             return true;
         }
-        let Err(error) = self.run.document.key_types().follow(command) else { return true };
+        let Err(error) = self.document.key_types().follow(command) else { return true };
         self.outbox.notify(Tone::Warning, log::type_error(&error));
         false
     }

@@ -3,7 +3,7 @@
 use super::{Document, Original, Revised};
 use crate::app::Tone;
 use crate::app::document::StoredBranch;
-use crate::app::outbox::Refusal;
+use crate::app::outbox::{Outbox, Refusal};
 use crate::limits::BRANCHES_MAX;
 use crate::notation::{Reading, TypedText};
 use crate::scenario::{LecturePart, Performance};
@@ -102,11 +102,16 @@ impl Document {
         Ok(true)
     }
 
+    /// Works like [`Self::apply`], but tells the user about a refusal.
+    pub(in crate::app) fn edit(&mut self, edit: Edit<'_>, outbox: &mut Outbox) -> bool {
+        outbox.accept(self.apply(edit)).unwrap_or(false)
+    }
+
     fn act(&mut self, commands: Vec<Command>) -> Result<(), Refusal> {
         let branch = self.history.current();
         let has_room = self.history.is_at_edge() || !self.history.has_all_branches();
         let has_acted = commands.into_iter().all(|it| self.history.act(self.time, it));
-        self.rest_until(self.history.world().now());
+        self.time = self.time.max(self.history.world().now());
         if self.history.current() != branch {
             self.name_branch(&log::branch_with(&self.last_command_name()));
         }

@@ -116,9 +116,7 @@ impl Document {
         } else {
             summarize(&original.run, &run, description)
         };
-        self.add_edition(run, header, summary)?;
-        self.seek(stop);
-        Ok(())
+        self.add_edition(run, header, summary, stop)
     }
 
     /// Plays the setup and the steps that the user typed, and shows their end.
@@ -127,9 +125,8 @@ impl Document {
         let mut header = self.header.with_scenario_and_lines(reading.scenario.clone());
         (header.more_nodes, header.setup) = (None, reading.story.setup.clone());
         let end = run.end();
-        self.add_edition(run, header.into(), Summary::unspoken(story_text::TYPING.into(), end.at))?;
-        self.seek(end);
-        Ok(())
+        let summary = Summary::unspoken(story_text::TYPING.into(), end.at);
+        self.add_edition(run, header.into(), summary, end)
     }
 
     fn add_edition(
@@ -137,6 +134,7 @@ impl Document {
         run: PlayedRun,
         header: Rc<Header>,
         summary: Summary,
+        shown: Stop,
     ) -> Result<(), Refusal> {
         let story = KeptStory::new(Rc::new(run.played), run.history.commands());
         let before = self.way_back();
@@ -145,7 +143,8 @@ impl Document {
             return Err(no_more_branches());
         }
         self.editions.add(self.history.root(), &header);
-        self.header = header;
+        self.history.seek(shown.cursor);
+        (self.header, self.time) = (header, shown.at);
         self.undone.clear();
         self.name_branch(&log::branch_with(&summary.name));
         self.editions.describe(&self.history, PastEdit { story, before, summary });

@@ -4,11 +4,14 @@ use super::Document;
 use crate::app::document::editions::KeptStory;
 use crate::app::state::header::{Header, Reader};
 use crate::notation::TypedText;
+use crate::projection::SceneCache;
+use crate::question::Solver;
 use crate::scenario::CommandLog;
 use crate::scene::Lock;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::story::{Author, EVENTS_MAX, PlayedStory, STEPS_MAX, StepId};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Counts the commands before the shop first opened. Returns 0 if they're too many to replay.
@@ -56,6 +59,16 @@ impl Document {
         let kept = KeptStory::new(Rc::clone(&played), &run.commands()[..played.commands]);
         *known = Some((root, kept));
         played
+    }
+
+    /// Calls `read` with the run, its story, and its ledger from `cache`.
+    pub(in crate::app) fn solved<T>(
+        &self,
+        cache: &RefCell<SceneCache>,
+        read: impl FnOnce(&Solver<'_>) -> T,
+    ) -> T {
+        let (run, played) = (&self.history, self.story());
+        read(&Solver { run, played: &played, ledger: cache.borrow_mut().ledger(run) })
     }
 
     pub(in crate::app) fn empty_story(&self) -> Rc<PlayedStory> {

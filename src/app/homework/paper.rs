@@ -162,7 +162,7 @@ fn steps_since(run: &History, listed: usize) -> Vec<String> {
 /// Draws the open question of `run`, and returns the picture as SVG.
 fn picture(run: &OpenRun, extras: Extras) -> String {
     let selection = Selection { stage: STAGE, ..run.selection.clone() };
-    let mut cache = run.cache.borrow_mut();
+    let mut cache = run.caches.scene.borrow_mut();
     cache.show(extras);
     let scene = cache.scene(&View { selection: &selection, ..run.view() });
     // The headline would go into the picture's title, and may tell the answer.

@@ -2,11 +2,18 @@
 
 use super::cues::own_cues;
 use super::screens::{Screens, place_after};
+use crate::app::Panel;
+use crate::app::document::Document;
+use crate::app::document::Playhead;
 use crate::app::lectures::state::{Bookmark, OpenDemo, Slot};
 use crate::app::mode::Mode;
-use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
+use crate::app::state::caches::Caches;
+use crate::app::state::editor::Editor;
+use crate::app::state::playback::PlaybackState;
+use crate::app::state::run::Opening;
 use crate::app::time_travel::play::RunPlayer;
+use crate::projection::Selection;
 use crate::scenario::{Scenario, TeacherLine};
 use crate::sim::history::Cursor;
 use crate::sim::history::History;
@@ -37,18 +44,31 @@ fn own_script(scenario: &Scenario, run: &History) -> (Vec<Stop>, Vec<Rc<str>>, S
 
 /// Plays the demo on the stage, cue by cue.
 pub(in crate::app) struct DemoPlayer<'a> {
-    pub run: &'a mut OpenRun,
+    pub document: &'a mut Document,
+    pub mode: &'a mut Mode,
+    pub editor: &'a mut Editor,
+    pub selection: &'a mut Selection,
+    pub playback: &'a mut PlaybackState,
+    pub opening: &'a mut Option<Box<Opening>>,
+    pub caches: &'a mut Caches,
+    pub panel: &'a mut Panel,
     pub outbox: &'a mut Outbox,
 }
 
 impl DemoPlayer<'_> {
     pub(super) fn player(&mut self) -> RunPlayer<'_> {
-        RunPlayer { run: self.run, outbox: self.outbox }
+        let Self { document, mode, editor, selection, playback, opening, caches, outbox, .. } =
+            self;
+        RunPlayer { document, mode, editor, selection, playback, opening, caches, outbox }
+    }
+
+    pub(in crate::app) fn playhead(&mut self) -> Playhead<'_> {
+        Playhead { document: self.document, playback: self.playback }
     }
 
     /// Turns the newly opened run into a lecture demo. Seeks to its first cue.
     pub(in crate::app) fn begin_demo(&mut self, slot: Rc<Slot>) {
-        let run = self.run.document.history();
+        let run = self.document.history();
         let before = |ms: &u64| {
             let at = SimTime((ms - 1) * 1_000);
             Stop { at, cursor: Cursor(run.world_at_time(at).steps()) }
@@ -58,10 +78,10 @@ impl DemoPlayer<'_> {
                 let stops = demo.cues_ms.iter().map(before).chain([Stop::at_edge(run)]).collect();
                 (stops, demo.labels.iter().map(|it| Rc::from(*it)).collect(), Screens::default())
             }
-            None => own_script(self.run.document.header().scenario(), run),
+            None => own_script(self.document.header().scenario(), run),
         };
         let question = match slot.built_in() {
-            Some(_) => self.run.document.header().scenario().about(),
+            Some(_) => self.document.header().scenario().about(),
             None => words::OWN_QUESTION,
         };
         let demo = OpenDemo {
@@ -69,7 +89,7 @@ impl DemoPlayer<'_> {
             slot,
             labels,
             script: run.commands().to_vec(),
-            written: Rc::clone(self.run.document.header()),
+            written: Rc::clone(self.document.header()),
             written_stops: stops.clone(),
             stops,
             varied: None,
@@ -85,66 +105,64 @@ impl DemoPlayer<'_> {
     }
 
     pub(super) fn show_demo(&mut self, demo: OpenDemo, stop: usize) {
-        self.run.seek_to_stop(demo.stops[stop]);
-        self.run.mode = Mode::Demo(Box::new(demo));
-        self.run.close_panels();
+        self.playhead().stop_at(demo.stops[stop]);
+        *self.mode = Mode::Demo(Box::new(demo));
+        self.panel.close(self.selection);
         self.outbox.notices.clear();
-        self.run.follow_clients();
+        self.editor.follow_clients(self.document.world(), self.selection);
     }
 
     /// Moves the playhead to just before a demo's cue, if one begins at the current time. Links and reloads store only the
     /// time, which doesn't say whether the cue has begun.
     pub(in crate::app) fn seek_to_cue(&mut self) {
-        let Some(demo) =
-            self.run.mode.demo().filter(|it| it.is_on_script(self.run.document.history()))
+        let Some(demo) = self.mode.demo().filter(|it| it.is_on_script(self.document.history()))
         else {
             return;
         };
         let cues = &demo.stops[..demo.stops.len() - 1];
-        if let Some(stop) = cues.iter().find(|it| it.at == self.run.document.time()).copied() {
-            self.run.seek_to_stop(stop);
+        if let Some(stop) = cues.iter().find(|it| it.at == self.document.time()).copied() {
+            self.playhead().stop_at(stop);
         }
     }
 
     /// Shows the screen at index `at` of a teacher's story.
     pub(in crate::app) fn show_screen(&mut self, at: usize) {
-        let Mode::Demo(demo) = &mut self.run.mode else { return };
+        let Mode::Demo(demo) = self.mode else { return };
         let Some(screen) = demo.screens.all.get(at) else { return };
-        if !demo.is_on_script(self.run.document.history()) {
+        if !demo.is_on_script(self.document.history()) {
             return;
         }
         let (stop, view) = (demo.stops[screen.cue], demo.screens.view());
         demo.screens.shown = at;
         let new_view = demo.screens.view().filter(|it| Some(*it) != view);
-        self.run.seek_to_stop(stop);
-        new_view.into_iter().for_each(|it| self.run.show_view(it));
+        self.playhead().stop_at(stop);
+        new_view.into_iter().for_each(|it| self.panel.show_view(it, self.selection));
     }
 
     /// Shows the screen that a link names. With a time, `step` counts screens. Without one, it counts the story's stops.
     pub(in crate::app) fn show_linked_screen(&mut self, at: Option<SimTime>, step: Option<u32>) {
-        let Some(screens) = self.run.mode.demo().map(|it| &it.screens) else { return };
+        let Some(screens) = self.mode.demo().map(|it| &it.screens) else { return };
         let screen = match (at, step) {
             (None, Some(number)) => screens.of_stop(number as usize),
             (Some(_), Some(number)) => (number as usize).checked_sub(1),
-            (Some(at), None) if at > self.run.document.time() => screens.all.len().checked_sub(1),
+            (Some(at), None) if at > self.document.time() => screens.all.len().checked_sub(1),
             _ => None,
         };
         screen.into_iter().for_each(|it| self.show_screen(it));
     }
 
     pub(in crate::app) fn play_cue(&mut self) {
-        match self.run.mode.demo().and_then(|demo| demo.until) {
+        match self.mode.demo().and_then(|demo| demo.until) {
             Some(until) => {
-                while self.run.document.history().cursor() < until.cursor && self.player().step_on()
-                {
-                    self.run.follow_clients();
+                while self.document.history().cursor() < until.cursor && self.player().step_on() {
+                    self.editor.follow_clients(self.document.world(), self.selection);
                 }
-                self.run.seek_to_stop(until);
+                self.playhead().stop_at(until);
             }
             None if self.play_what_if() => self.outbox.remember(),
             None => {
-                self.run.close_panels();
-                match self.run.mode.demo().and_then(|it| it.next_screen(self.run.document.here())) {
+                self.panel.close(self.selection);
+                match self.mode.demo().and_then(|it| it.next_screen(self.document.here())) {
                     Some((at, _)) => self.show_screen(at),
                     None => self.player().play(),
                 }
@@ -154,34 +172,34 @@ impl DemoPlayer<'_> {
 
     /// Stops playback at the demo's next cue. Also keeps the clients' carts in sync with the script.
     pub(in crate::app) fn follow_demo(&mut self, bookmark: &mut Option<Bookmark>) {
-        let Some(mut demo) = self.run.mode.take_demo() else { return };
-        let is_on_script = demo.is_on_script(self.run.document.history());
+        let Some(mut demo) = self.mode.take_demo() else { return };
+        let is_on_script = demo.is_on_script(self.document.history());
         if is_on_script && let Some(until) = demo.until {
-            if self.run.document.here() >= until && !self.run.playback.is_paused() {
-                self.run.seek_to_stop(until);
+            if self.document.here() >= until && !self.playback.is_paused() {
+                self.playhead().stop_at(until);
             }
-            self.run.follow_clients();
+            self.editor.follow_clients(self.document.world(), self.selection);
         }
         if is_on_script {
-            self.run.editor.follow_script(self.run.document.history());
+            self.editor.follow_script(self.document.history());
             let view = demo.screens.view();
-            demo.follow_playhead(self.run.document.here());
+            demo.follow_playhead(self.document.here());
             demo.screens
                 .view()
                 .filter(|it| Some(*it) != view)
                 .into_iter()
-                .for_each(|it| self.run.show_view(it));
+                .for_each(|it| self.panel.show_view(it, self.selection));
         }
-        let is_playing = is_on_script && !self.run.playback.is_paused();
-        let playing = if is_playing { demo.cue_at(self.run.document.here()) } else { None };
+        let is_playing = is_on_script && !self.playback.is_paused();
+        let playing = if is_playing { demo.cue_at(self.document.here()) } else { None };
         demo.until = playing.map(|cue| demo.stops[cue + 1]);
-        if demo.is_as_written(self.run.document.history()) && self.run.visit.is_none() {
+        if demo.is_as_written(self.document.history()) && self.playback.visit.is_none() {
             *bookmark = Some(Bookmark {
                 slot: Rc::clone(&demo.slot),
-                at: self.run.document.time(),
-                screen: demo.screen_at(self.run.document.here()),
+                at: self.document.time(),
+                screen: demo.screen_at(self.document.here()),
             });
         }
-        self.run.mode = Mode::Demo(demo);
+        *self.mode = Mode::Demo(demo);
     }
 }

@@ -3,6 +3,7 @@
 use super::screens::{Screens, Shows};
 use crate::app::document::Document;
 use crate::app::lectures::state::{Bookmark, DemoPanel, DemoState, OpenDemo};
+use crate::app::mode::Mode;
 use crate::app::visit::Visit;
 use crate::scene::Withheld;
 use crate::scene::{Focus, LectureCard, Omit};
@@ -19,7 +20,11 @@ pub(crate) struct Cues<'a> {
     pub(in crate::app) document: &'a Document,
 }
 
-impl Cues<'_> {
+impl<'a> Cues<'a> {
+    pub(in crate::app) fn of(mode: &'a Mode, document: &'a Document) -> Self {
+        Self { demo: mode.demo(), document }
+    }
+
     fn scripted_demo(&self) -> Option<&OpenDemo> {
         self.demo.filter(|demo| demo.is_on_script(self.document.history()))
     }

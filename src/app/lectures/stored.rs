@@ -2,6 +2,7 @@
 
 use crate::app::document::{Document, Edit};
 use crate::app::lectures::demo::DemoPlayer;
+use crate::app::lectures::progress::Cues;
 use crate::app::lectures::state::{Bookmark, OpenDemo};
 use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
@@ -67,7 +68,7 @@ impl StoredWhatIf {
 impl DemoPlayer<'_> {
     /// Makes the stored changes to the demo, which must be as written. Returns the way back to it.
     pub(in crate::app) fn repeat(&mut self, what_if: &StoredWhatIf) -> Option<Bookmark> {
-        let slot = Rc::clone(&self.run.cues().written_demo()?.slot);
+        let slot = Rc::clone(&Cues::of(self.mode, self.document).written_demo()?.slot);
         for change in &what_if.played {
             self.add_commands(change)?;
             self.vary_demo();
@@ -75,7 +76,7 @@ impl DemoPlayer<'_> {
         if let Some(change) = &what_if.pending {
             self.add_commands(change)?;
         }
-        if let Mode::Demo(demo) = &mut self.run.mode {
+        if let Mode::Demo(demo) = self.mode {
             demo.has_ended = what_if.has_ended;
         }
         Some(Bookmark { slot, at: SimTime(what_if.left_at_us), screen: None })
@@ -85,8 +86,8 @@ impl DemoPlayer<'_> {
         let history = played(&scenario::parse(&change.file).ok()?);
         self.show_screen(change.screen);
         for logged in history.commands().get(change.scripted..)? {
-            self.run.document.seek(Stop::before(logged));
-            self.run.apply(Edit::Act(vec![Command::clone(&logged.command)]), self.outbox);
+            self.playhead().seek(Stop::before(logged));
+            self.document.edit(Edit::Act(vec![Command::clone(&logged.command)]), self.outbox);
         }
         Some(())
     }

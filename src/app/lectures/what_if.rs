@@ -3,6 +3,7 @@
 use super::state::{NewRule, OpenDemo};
 use crate::app::document::{Edit, overriding_step};
 use crate::app::lectures::demo::DemoPlayer;
+use crate::app::lectures::progress::Cues;
 use crate::app::lectures::stored::StoredChange;
 use crate::app::state::header::Header;
 use crate::app::state::run::played;
@@ -55,8 +56,7 @@ impl DemoPlayer<'_> {
     /// Replays the lecture's prepared run as soon as the lecturer changes a protocol setting. Does nothing if the lecturer
     /// has also sent requests, because the replay would drop them.
     pub(in crate::app) fn follow_demo_rule(&mut self) {
-        let own =
-            self.run.mode.demo().map_or(&[][..], |it| it.own_commands(self.run.document.history()));
+        let own = self.mode.demo().map_or(&[][..], |it| it.own_commands(self.document.history()));
         let is_due =
             own.last().is_some_and(is_rule) && own.iter().all(|it| it.command.request().is_none());
         if is_due && self.vary_demo() {
@@ -68,8 +68,8 @@ impl DemoPlayer<'_> {
     pub(super) fn play_what_if(&mut self) -> bool {
         let has_changed = self.vary_demo();
         // A teacher's story asks its question again first.
-        let is_asking = self.run.mode.demo().is_some_and(|it| it.screens.words().is_some());
-        if has_changed && !is_asking && !self.run.document.history().is_at_edge() {
+        let is_asking = self.mode.demo().is_some_and(|it| it.screens.words().is_some());
+        if has_changed && !is_asking && !self.document.history().is_at_edge() {
             self.player().play();
         }
         has_changed
@@ -80,10 +80,10 @@ impl DemoPlayer<'_> {
     fn header_with_rules(&mut self, own: &[Logged]) -> Option<Rc<Header>> {
         let (first, last) =
             (own.iter().find(|it| is_rule(it))?, own.iter().rfind(|it| is_rule(it))?);
-        let before = self.run.document.history().world_at(first.after);
-        let scenario = self.run.document.setup_with_change(&before, &last.command, self.outbox)?;
-        Some(Rc::new(self.run.document.header().with(scenario)))
-            .filter(|it| it.setup != self.run.document.header().setup)
+        let before = self.document.history().world_at(first.after);
+        let scenario = self.document.setup_with_change(&before, &last.command, self.outbox)?;
+        Some(Rc::new(self.document.header().with(scenario)))
+            .filter(|it| it.setup != self.document.header().setup)
     }
 
     /// Replays a lecture's prepared run with the lecturer's changes. Playback returns to the cue in which they were made.
@@ -91,19 +91,19 @@ impl DemoPlayer<'_> {
     /// aren't mistaken for new ones. After a change to a clock that the setup sets, that clock's first write is replayed
     /// too. Returns false if nothing changed.
     pub(super) fn vary_demo(&mut self) -> bool {
-        self.run.return_from_visit();
-        if !self.run.cues().has_what_if() {
+        self.player().return_from_visit();
+        if !Cues::of(self.mode, self.document).has_what_if() {
             return false;
         }
-        let Some(mut demo) = self.run.mode.take_demo() else { return false };
-        demo.changes.extend(StoredChange::of(&demo, &self.run.document));
-        let mut own = demo.own_commands(self.run.document.history()).to_vec();
+        let Some(mut demo) = self.mode.take_demo() else { return false };
+        demo.changes.extend(StoredChange::of(&demo, self.document));
+        let mut own = demo.own_commands(self.document.history()).to_vec();
         let has_rule = own.iter().any(is_rule);
         let made_in = demo.cue_at(Stop::before(&own[0]));
         let screen = demo.screen_for_change(has_rule || made_in.is_none());
         let screen_cue = screen.map(|it| demo.screens.all[it].cue);
         let mut cue = screen_cue.or(made_in).unwrap_or(0);
-        let mut header = Rc::clone(self.run.document.header());
+        let mut header = Rc::clone(self.document.header());
         if let Some(with_rules) = self.header_with_rules(&own) {
             header = with_rules;
             own.retain(|it| !is_rule(it));
@@ -122,12 +122,12 @@ impl DemoPlayer<'_> {
         let replaced_before = story.replaced_clocks().len();
         // A clock that is set after the end may have drifted all along, so it's set as late as possible.
         let clock_cue = screen_cue.or(made_in).unwrap_or(demo.stops.len().saturating_sub(2));
-        add_what_ifs(&mut story, self.run.document.history(), &own, [cue, clock_cue]);
+        add_what_ifs(&mut story, self.document.history(), &own, [cue, clock_cue]);
         let clocks = story.replaced_clocks();
         if story.setup == demo.written.setup && story.what_if_count() == 0 {
-            self.run.load_history(Rc::clone(&demo.written), original.history, SimTime::ZERO);
+            self.player().load_history(Rc::clone(&demo.written), original.history, SimTime::ZERO);
             self.begin_demo(demo.slot);
-            self.run.apply(Edit::RestoreStory, self.outbox);
+            self.document.edit(Edit::RestoreStory, self.outbox);
             screen.into_iter().for_each(|it| self.show_screen(it));
             return true;
         }
@@ -141,12 +141,12 @@ impl DemoPlayer<'_> {
         demo.script = history.commands().to_vec();
         demo.stops.clone_from(&varied.stops);
         (demo.varied, demo.has_ended, demo.until) = (Some(varied), false, None);
-        self.run.load_history(header, history, SimTime::ZERO);
+        self.player().load_history(header, history, SimTime::ZERO);
         self.show_demo(*demo, first);
         if let Some(screen) = screen {
             self.show_screen(screen);
         } else if let Some(start) = earlier_start {
-            self.run.seek_to_stop(start);
+            self.playhead().stop_at(start);
         }
         true
     }

@@ -4,7 +4,6 @@ use super::state::Lessons;
 use super::state::board::PuzzleStatus;
 use super::state::open::{Answered, OpenLesson, Part, ScriptState};
 use super::state::phase::{Phase, Quiz};
-use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
@@ -83,7 +82,7 @@ impl OpenLesson {
         LessonScene {
             card: Rc::new(card),
             light,
-            passing: if run.is_moving() { run.pace.caption(time) } else { None },
+            passing: if run.is_moving() { run.playback.pace.caption(time) } else { None },
             uses,
             panel,
             has_diagram: self.has_diagram,
@@ -211,14 +210,6 @@ impl OpenLesson {
             is_asking_why,
             hands: counted.iter().enumerate().map(hands_row).collect(),
         })
-    }
-}
-
-impl Mode {
-    /// Returns the table that the open lesson ends with, if it's at its end.
-    pub(in crate::app) fn table(&self) -> Option<Rc<[Vec<String>]>> {
-        let open = self.lesson().filter(|open| open.phase.review().is_none())?;
-        if matches!(open.part(), Part::End) { open.lesson.table.clone() } else { None }
     }
 }
 

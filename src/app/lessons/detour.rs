@@ -1,30 +1,7 @@
 //! Tracks a learner's off-script moves. They can change a step's result so that its text no longer fits.
 
-use super::state::hold::Hold;
 use super::state::open::{Detour, OpenLesson, Part, ScriptState};
-use crate::app::mode::Mode;
 use crate::lesson::{Act, NarratedStep};
-
-impl Mode {
-    /// Notes that the learner made a move.
-    pub(in crate::app) fn note_move(&mut self) {
-        if let Some(open) = self.lesson_mut() {
-            open.prompts.is_hint_fresh = false;
-            open.prompts.is_nudged = false;
-            // A move that replaces the last one has the same place in the run.
-            open.judged = None;
-            if let Some(board) = open.phase.board_mut() {
-                (board.foreseen, board.tested) = (None, None);
-            }
-        }
-        if let Some(open) = self.lesson_mut()
-            && matches!(open.part(), Part::Step(step) if !matches!(step.act, Act::You(_)))
-        {
-            open.hold = Hold::default();
-            open.detour.get_or_insert(Detour { began_in: open.at, changes_result: false });
-        }
-    }
-}
 
 impl OpenLesson {
     /// Records whether the learner's own actions changed the result of the lesson script that just played. It compares with

@@ -1,52 +1,13 @@
 //! Tells the stage what the open step is about.
 
 use super::state::open::{OpenLesson, Part};
-use crate::app::mode::Mode;
 use crate::checked::narrow;
 use crate::dynamo::ids::OpId;
 use crate::lesson::{Act, Look};
-use crate::projection::Selection;
 use crate::scenario::Script;
 use crate::scenario::format::ShowWord;
-use crate::scene::{Focus, Guarantee, HistoryFocus, Omissions, Omit, RungChoice};
-use crate::sim::command::Command;
+use crate::scene::{Focus, Omissions, Omit};
 use crate::sim::history::History;
-use std::rc::Rc;
-
-impl Mode {
-    pub(in crate::app) fn hides_repairs(&self) -> bool {
-        self.lesson().is_some_and(OpenLesson::hides_repairs)
-    }
-
-    pub(in crate::app) fn history_focus(&self) -> Option<HistoryFocus> {
-        let OpenLesson { lesson, at, .. } = self.lesson()?;
-        let rungs = |part| lesson.rungs(part).iter().map(|it| Guarantee::ALL[*it as usize]);
-        let is_fresh = |rung: &Guarantee| !(0..*at).flat_map(rungs).any(|it| it == *rung);
-        let asked = lesson.asked_model(*at).map(Guarantee::Model);
-        Some(HistoryFocus {
-            choice: asked.map(|guarantee| RungChoice { guarantee, proof: 0 }),
-            typed: lesson.typed_history(*at),
-            rungs: rungs(*at).collect(),
-            fresh: rungs(*at).filter(is_fresh).collect(),
-            has_caption: lesson.shows(ShowWord::Sentences, *at, true),
-            is_editable: false,
-        })
-    }
-
-    /// Selects the puzzle's key again, if the lesson's steps have since selected another key.
-    pub(super) fn recall_puzzle_key(&self, selection: &mut Selection) {
-        let Some(lesson) = self.lesson().map(|open| &open.lesson) else {
-            return;
-        };
-        let commands = lesson.puzzle().map(|it| it.solution.commands()).unwrap_or_default();
-        let keys = Vec::from_iter(commands.iter().filter_map(Command::request).map(|it| &it.key));
-        // Finding a new key can be the puzzle.
-        let known = keys.first().filter(|key| lesson.has_key(key));
-        if let Some(key) = known.filter(|_| !keys.contains(&&selection.key)) {
-            selection.key = Rc::clone(key);
-        }
-    }
-}
 
 impl OpenLesson {
     pub(in crate::app) fn focus(&self, history: &History) -> Focus {
@@ -133,7 +94,7 @@ impl OpenLesson {
         self.omitted_in_part = omitted;
     }
 
-    fn hides_repairs(&self) -> bool {
+    pub(super) fn hides_repairs(&self) -> bool {
         self.lesson.lists_shown() && !self.shows(ShowWord::Repair)
     }
 

@@ -2,7 +2,6 @@
 
 use super::state::open::{OpenLesson, Part};
 use super::state::phase::Phase;
-use crate::app::mode::Mode;
 use crate::homework::answer::AnswerDraft;
 use crate::homework::answer_key::SavedBoard;
 use crate::homework::receipt::Receipt;
@@ -11,7 +10,7 @@ use crate::lesson::LessonRun;
 use crate::sim::world::World;
 
 impl OpenLesson {
-    fn as_receipt(&self) -> Receipt {
+    pub(super) fn as_receipt(&self) -> Receipt {
         let said = self
             .answers
             .iter()
@@ -56,11 +55,5 @@ impl OpenLesson {
         let first = history.commands().get(first_move)?.clone();
         history.seek(first.after);
         Some(LessonRun { history, at: first.at, operations: self.operations.clone() })
-    }
-}
-
-impl Mode {
-    pub(super) fn receipt_link(&self) -> Option<String> {
-        self.lesson()?.as_receipt().link()
     }
 }

@@ -7,7 +7,7 @@ use crate::lesson::{Act, NarratedStep};
 impl Tutor<'_> {
     /// Starts the script of the current lesson part, at the run's latest moment.
     pub(in crate::app) fn perform(&mut self) {
-        self.run.pause();
+        self.run.playback.pause();
         self.return_to_step_end();
         if let Some(open) = self.run.mode.lesson_mut() {
             open.predict(self.run.document.history(), self.run.document.time());
@@ -80,7 +80,7 @@ impl Tutor<'_> {
             }
             _ => return,
         }
-        self.run.lesson_changed();
+        self.run.caches.lesson_changed();
     }
 
     fn follow_hold(&mut self) {
@@ -92,7 +92,7 @@ impl Tutor<'_> {
         let is_midway = has_moved && !self.run.motion().is_quiet();
         let Some(open) = self.run.mode.lesson_mut() else { return };
         if open.follow_hold(self.run.document.time(), self.run.playback.is_paused(), is_midway) {
-            self.run.lesson_changed();
+            self.run.caches.lesson_changed();
         }
     }
 

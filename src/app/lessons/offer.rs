@@ -1,43 +1,11 @@
 //! Decides which controls and terms the page offers in a lesson.
 
 use super::state::offer::{Offer, bit, rule_bit};
-use super::state::open::{OpenLesson, Part, ScriptState};
-use crate::app::mode::Mode;
+use super::state::open::{OpenLesson, Part};
 use crate::dynamo::policy::Knob;
 use crate::lesson::{Act, NarratedStep, Rule};
 use crate::scenario::format::{MoveWord, ShowWord};
 use crate::scene::{Chart, StageView};
-use crate::sim::world::World;
-
-impl Mode {
-    /// Returns the controls and terms that the current lesson part may show. Outside a lesson, that's all of them.
-    pub(in crate::app) fn offer(&self) -> Offer {
-        let open = self.lesson();
-        open.map_or_else(Offer::default, |open| match open.exercise {
-            Some(exercise) => Offer { counts: exercise.counts(open.is_over()), ..open.offer },
-            None => open.offer,
-        })
-    }
-
-    /// Returns true if the lesson shows how the same run would go with a single leader.
-    pub(in crate::app) fn shows_leader_replay(&self) -> bool {
-        let open = self.lesson();
-        open.is_some_and(|open| open.lesson.shows_leader_replay(open.at))
-    }
-
-    /// Returns true if the views must hide their verdicts, such as "stale". A verdict could give away the answer to this
-    /// lesson step's question, or the next step's.
-    pub(in crate::app) fn hides_verdict(&self, world: &World) -> bool {
-        self.lesson().is_some_and(|open| {
-            let asks = matches!(open.part(), Part::Step(NarratedStep { act: Act::Ask(_), .. }));
-            // Keys and traffic are worth watching while they move, and the learner has answered by then.
-            let has_shop = world.shop().is_some();
-            let shows_moves = (has_shop || open.lesson.view(open.at) == StageView::Keys)
-                && !matches!(open.script_state, ScriptState::Ready);
-            asks && !open.is_over() && !shows_moves || open.lesson.asks_order(open.at + 1)
-        })
-    }
-}
 
 impl OpenLesson {
     /// Returns the kinds of move that this part allows, or `None` if it allows all.

@@ -1,11 +1,9 @@
 //! Controls playback speed in lessons and the first-minute intro. Messages move slowly enough to follow. Idle
 //! stretches are fast-forwarded, with a caption showing the time skipped.
 
-use super::state::open::{Part, ScriptState};
+use super::state::open::ScriptState;
 use super::state::{Pace, Stretch};
-use crate::app::mode::Mode;
 use crate::app::time_travel::motion::Motion;
-use crate::lesson::Act;
 use crate::projection::CROSS;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceEvent, TraceKind, place};
@@ -74,21 +72,6 @@ impl Pace {
         let is_here = (stretch.from..stretch.until).contains(&time);
         (is_here && stretch.pace > 1 && stretch.length() >= CAPTION_MIN)
             .then(|| words::passes(stretch.length()).into())
-    }
-}
-
-impl Mode {
-    /// Returns true if the learner may act while messages are in flight.
-    pub(super) fn is_learners_turn(&self, history: &History) -> bool {
-        let Some(open) = self.lesson() else { return false };
-        match (&open.script_state, open.part()) {
-            _ if open.phase.review().is_some() => false,
-            (ScriptState::Ready, Part::Puzzle(puzzle)) => {
-                open.moves_made(history) < usize::from(puzzle.moves)
-            }
-            (ScriptState::Ready, Part::Step(step)) => matches!(step.act, Act::You(_)),
-            _ => false,
-        }
     }
 }
 

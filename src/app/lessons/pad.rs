@@ -1,18 +1,11 @@
 //! Chooses the buttons of a puzzle or a task. The author's own attempts show which ones it needs.
 
 use super::state::open::{OpenLesson, Part};
-use crate::app::mode::Mode;
-use crate::app::state::editor::Editor;
-use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::dynamo::value::Value;
 use crate::lesson::{Act, NarratedStep};
 use crate::scenario::Script;
 use crate::scenario::format::MoveWord;
-use crate::scene::conditions::seat_number;
 use crate::scene::{Pad, PadButton, StageView};
 use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use crate::sim::history::History;
-use crate::sim::world::{Health, World};
 use crate::sort::Sorted;
 use std::rc::Rc;
 
@@ -31,9 +24,6 @@ const FORM_MOVES: [MoveWord; 11] = [
     MoveWord::Delay,
     MoveWord::Capacity,
 ];
-
-/// Extra items that make a cart differ from earlier ones. They're short words that no built-in puzzle uses.
-const SPARE_ITEMS: [&str; 8] = ["rice", "figs", "ham", "oil", "nuts", "salt", "peas", "corn"];
 
 impl OpenLesson {
     /// Chooses the pad: the buttons for the open puzzle or task. Returns `None` if this part of the lesson needs the
@@ -111,72 +101,4 @@ fn buttons(allowed: &[MoveWord], requests: &[&Invocation]) -> Vec<PadButton> {
         (PadButton::Merge, allowed.contains(&MoveWord::Merge)),
     ];
     all.into_iter().filter_map(|(button, is_needed)| is_needed.then_some(button)).collect()
-}
-
-impl Mode {
-    fn pad(&self) -> Option<&Pad> {
-        self.lesson()?.pad.as_deref()
-    }
-
-    /// Gives each client a coordinator that it can reach. Does nothing unless the lesson's buttons let the learner choose
-    /// coordinators.
-    pub(super) fn prepare_coordinators(&self, editor: &mut Editor, world: &World, view: StageView) {
-        if !self.pad().is_some_and(|pad| pad.has_via) {
-            return;
-        }
-        for client in world.clients() {
-            let running = world.hosts().iter().filter(|host| host.health == Health::Up);
-            let is_near = |node: &NodeId| {
-                !world.faults().blocks(Endpoint::Client(client.id), Endpoint::Node(*node))
-            };
-            // Siblings through one node have clocks with gaps, which no lesson teaches.
-            let has_clocks = view == StageView::Versions && !world.cluster().policy.has_leaders();
-            let skipped = if has_clocks { usize::from(client.id.0) } else { 0 };
-            let node = running.map(|host| host.node.id()).filter(is_near).take(skipped + 1).last();
-            editor.choose_coordinator(client.id.0, node.map(|it| it.0), world);
-        }
-    }
-
-    /// Changes the cart that the client is about to put, if an equal cart was written before. Two equal carts would look
-    /// like one version. The learner can't change the cart, because the lesson's buttons include no field for items.
-    pub(in crate::app) fn vary_cart(&self, client: u16, editor: &mut Editor, history: &History) {
-        let Some(open) = self.lesson().filter(|open| open.pad.is_some()) else { return };
-        let solution = open.script().map(|it| it.commands()).unwrap_or_default();
-        let written: Vec<&Value> = history
-            .done()
-            .iter()
-            .filter_map(|logged| match &*logged.command {
-                Command::Invoke(Invocation {
-                    operation: ClientOp::Put { value, condition: None, .. },
-                    ..
-                }) => Some(value),
-                Command::Seed(seed) => Some(&seed.value),
-                _ => None,
-            })
-            .collect();
-        let Some(draft) = editor.draft_mut(client) else { return };
-        let is_repeated = written.contains(&&Value::cart(draft.items.iter().map(AsRef::as_ref)));
-        let is_unused =
-            |spare: &&str| written.iter().flat_map(|it| it.items()).all(|item| **item != **spare);
-        if !is_repeated || seat_number(&draft.key).is_some() {
-            return;
-        }
-        let mut own =
-            solution.iter().filter_map(Command::request).filter(|it| it.client.0 == client);
-        // The solution's cart mustn't drop an item that the client has read since.
-        let planned = own.find_map(|request| match &request.operation {
-            ClientOp::Put { value: value @ Value::Cart(items), condition: None, .. }
-                if !written.contains(&value) && draft.items.iter().all(|it| items.contains(it)) =>
-            {
-                Some(items)
-            }
-            _ => None,
-        });
-        if let Some(items) = planned {
-            draft.items = items.to_vec();
-        } else if let Some(spare) = SPARE_ITEMS.into_iter().find(is_unused) {
-            draft.items.truncate(2);
-            draft.items.push(spare.into());
-        }
-    }
 }

@@ -4,7 +4,6 @@ use super::state::Lessons;
 use super::state::hold::Hold;
 use super::state::open::{OpenLesson, Part, Prompts, ScriptState};
 use super::state::phase::{Phase, Quiz};
-use crate::app::mode::Mode;
 use crate::app::{LessonMsg, Request};
 use crate::checked::narrow;
 use crate::lesson::{Act, LessonRun, NarratedStep};
@@ -178,14 +177,6 @@ impl Quiz {
             }
             _ => {}
         }
-    }
-}
-
-impl Mode {
-    /// Returns true if the page still shows the moment at which a lesson's script ended.
-    pub(in crate::app) fn is_at_step_end(&self, history: &History, time: SimTime) -> bool {
-        let open = self.lesson();
-        open.and_then(|open| open.described(history)).is_some_and(|run| run.at == time)
     }
 }
 

@@ -17,53 +17,46 @@ use std::rc::Rc;
 
 impl RunPlayer<'_> {
     pub(super) fn play_script(&mut self, script: &Script) {
-        self.run.apply(Edit::LeaveFuture, self.outbox);
-        let Some(open) = self.run.mode.lesson_mut() else { return };
-        let (history, scenario) = (self.run.document.history(), open.lesson.scenario());
-        let performance = Performance::at_edge(
-            script,
-            scenario,
-            history,
-            self.run.document.time(),
-            &open.operations,
-        );
+        self.document.edit(Edit::LeaveFuture, self.outbox);
+        let Some(open) = self.mode.lesson_mut() else { return };
+        let (history, scenario) = (self.document.history(), open.lesson.scenario());
+        let performance =
+            Performance::at_edge(script, scenario, history, self.document.time(), &open.operations);
         open.script_state = ScriptState::Plays(Box::new(performance), history.current());
-        self.run.selection.request = None;
-        self.run.playback.mode = Playback::Following;
-        self.perform_until(Some(self.run.document.time()));
+        self.selection.request = None;
+        self.playback.mode = Playback::Following;
+        self.perform_until(Some(self.document.time()));
     }
 
     /// Advances the script to `until`, or to its end if `None`.
     pub(in crate::app) fn perform_until(&mut self, until: Option<SimTime>) {
-        let Some(open) = self.run.mode.lesson_mut() else { return };
-        let Some(is_over) = open.advance(until, &mut self.run.document, &mut self.run.playback)
-        else {
+        let Some(open) = self.mode.lesson_mut() else { return };
+        let Some(is_over) = open.advance(until, self.document, self.playback) else {
             return;
         };
-        self.run.overlays.close_outdated(&self.run.document);
-        self.run.follow_clients();
+        self.editor.follow_clients(self.document.world(), self.selection);
         if is_over {
             self.end_performance();
         }
     }
 
     pub(in crate::app) fn skip_ahead(&mut self) {
-        if !self.run.document.history().is_at_edge() {
+        if !self.document.history().is_at_edge() {
             self.jump_to_end();
         }
-        let board = self.run.mode.lesson().and_then(|open| open.phase.board());
-        if self.run.motion().is_performing() {
+        let board = self.mode.lesson().and_then(|open| open.phase.board());
+        if self.motion().is_performing() {
             self.perform_until(None);
         } else if board.is_some_and(Board::is_checking) {
             // Skipping ends at the puzzle's next stop, where the learner may have to act.
             for _ in 0..JUMP_MAX {
-                let plays = !self.run.playback.is_paused() && self.run.playback.hurry.is_none();
-                if !plays || self.run.motion().is_quiet() || !self.step_on() {
+                let plays = !self.playback.is_paused() && self.playback.hurry.is_none();
+                if !plays || self.motion().is_quiet() || !self.step_on() {
                     break;
                 }
             }
-            if self.run.playback.is_holding() {
-                self.run.apply_completed_reads();
+            if self.playback.is_holding() {
+                self.apply_completed_reads();
             } else {
                 self.jump_to_end();
             }
@@ -73,53 +66,53 @@ impl RunPlayer<'_> {
 
     /// Pauses, then records the learner's answer and the actual result.
     fn end_performance(&mut self) {
-        self.run.playback.mode = Playback::Paused;
+        self.playback.mode = Playback::Paused;
         if self.continue_test() {
             return;
         }
-        let Some(open) = self.run.mode.lesson_mut() else { return };
-        self.run.selection.keys = open.lesson.keys(open.at, true);
-        open.end_script(self.run.document.history(), self.run.document.time());
-        self.run.lesson_changed();
+        let Some(open) = self.mode.lesson_mut() else { return };
+        self.selection.keys = open.lesson.keys(open.at, true);
+        open.end_script(self.document.history(), self.document.time());
+        self.caches.lesson_changed();
     }
 
     /// Pauses a puzzle if the learner now has a chance to act, judging by the trace events since `first_event`. One example
     /// is a reply that arrives while copies are still in flight.
     pub(in crate::app) fn hold_at_reply(&mut self, first_event: u32) {
-        if super::hold::is_due(&self.run.motion(), first_event) {
-            self.run.playback.hold();
+        if super::hold::is_due(&self.motion(), first_event) {
+            self.playback.hold();
         }
     }
 
     /// Returns the playback speed multiplier at the playhead. Returns `usual` unless a lesson or the "first minute"
     /// introduction is open.
     pub(in crate::app) fn lesson_pace(&mut self, usual: u64) -> u64 {
-        if !self.run.mode.is_lesson() && !self.run.mode.is_first_minute() {
+        if !self.mode.is_lesson() && !self.mode.is_first_minute() {
             return usual;
         }
-        if let Some(pace) =
-            self.run.pace.known(self.run.document.history(), self.run.document.time())
+        if let Some(pace) = self.playback.pace.known(self.document.history(), self.document.time())
         {
             return pace;
         }
-        let stretch = Stretch::ahead(&self.run.motion(), usual);
-        self.run.lesson_changed();
-        self.run.pace.begin(stretch)
+        let stretch = Stretch::ahead(&self.motion(), usual);
+        self.caches.lesson_changed();
+        self.playback.pace.begin(stretch)
     }
 
     /// Prepares a puzzle's run for the learner's move `command`. Returns true if the caller should apply the command. If
     /// the move only cancels the previous one, undoes the previous move and returns false.
     pub(in crate::app) fn prepare_move(&mut self, command: &Command) -> bool {
-        let Some(open) = self.run.mode.lesson().filter(|open| open.phase.board().is_some()) else {
+        let Some(open) = self.mode.lesson().filter(|open| open.phase.board().is_some()) else {
             return true;
         };
-        if open.adjusts_last_move(command, self.run.document.history())
-            && self.run.apply(Edit::Retract, self.outbox)
+        if open.adjusts_last_move(command, self.document.history())
+            && self.document.edit(Edit::Retract, self.outbox)
         {
-            self.run.document.seek_cursor(self.run.document.history().cursor());
-            self.run.mode.note_move();
-            if changes_nothing(command, self.run.document.history()) {
-                self.run.playback.continue_in(Playback::Following, false);
+            let cursor = self.document.history().cursor();
+            self.playhead().seek_cursor(cursor);
+            self.mode.note_move();
+            if changes_nothing(command, self.document.history()) {
+                self.playback.continue_in(Playback::Following, false);
                 return false;
             }
         }
@@ -133,43 +126,39 @@ impl RunPlayer<'_> {
     /// Skips ahead until the learner's pending requests have their replies. That way, a get's result doesn't depend on how
     /// soon the learner presses Get. Skips nothing while paused, since the learner then wants that exact moment.
     fn finish_requests(&mut self) {
-        let is_live = !self.run.playback.is_paused() && self.run.document.history().is_at_edge();
+        let is_live = !self.playback.is_paused() && self.document.history().is_at_edge();
         if !is_live {
             return;
         }
-        let Some(own) = self.run.mode.awaited_by_get(self.run.document.history()) else { return };
+        let Some(own) = self.mode.awaited_by_get(self.document.history()) else { return };
         for _ in 0..JUMP_MAX {
             let mut pending =
-                self.run.document.world().clients().iter().flat_map(|it| it.pending.keys());
+                self.document.world().clients().iter().flat_map(|it| it.pending.keys());
             if !pending.any(|op| own.contains(op))
-                || self.run.motion().awaits_delivery()
-                || !self.run.document.step()
+                || self.motion().awaits_delivery()
+                || !self.playhead().step()
             {
                 break;
             }
         }
-        self.run.apply_completed_reads();
+        self.apply_completed_reads();
     }
 
     pub(super) fn begin_test(&mut self) {
-        let Some(open) = self.run.mode.lesson() else { return };
+        let Some(open) = self.mode.lesson() else { return };
         let Part::Puzzle(puzzle) = open.part() else { return };
         let Some(board) = open.begun.get(&open.at) else { return };
         let operations = board.operations.clone();
-        let moment =
-            open.lesson.moment(self.run.document.history(), self.run.document.time(), &operations);
+        let moment = open.lesson.moment(self.document.history(), self.document.time(), &operations);
         let judgment = puzzle.judge(&moment);
         let cases = puzzle.test_cases(&moment);
         drop(moment);
-        let at = self.run.document.time();
-        let copy = Document::new(
-            Rc::clone(self.run.document.header()),
-            self.run.document.history().aside(),
-            at,
-        );
-        let history = std::mem::replace(&mut self.run.document, copy).into_history();
+        let at = self.document.time();
+        let copy =
+            Document::new(Rc::clone(self.document.header()), self.document.history().aside(), at);
+        let history = std::mem::replace(self.document, copy).into_history();
         let moves = LessonRun { history, at, operations };
-        if let Some(board) = self.run.mode.lesson_mut().and_then(|open| open.phase.board_mut()) {
+        if let Some(board) = self.mode.lesson_mut().and_then(|open| open.phase.board_mut()) {
             board.offers_test = false;
             board.test = Some(Box::new(PuzzleTest::new(moves, judgment, cases)));
         }
@@ -177,7 +166,7 @@ impl RunPlayer<'_> {
     }
 
     fn play_case(&mut self) {
-        let Some(PuzzleTest { moves, cases, shown, .. }) = self.run.mode.puzzle_test() else {
+        let Some(PuzzleTest { moves, cases, shown, .. }) = self.mode.puzzle_test() else {
             return;
         };
         let run = LessonRun {
@@ -186,29 +175,29 @@ impl RunPlayer<'_> {
             operations: moves.operations.clone(),
         };
         let script = cases[*shown].script.clone();
-        self.run.load_run(run);
-        self.run.pace.reset();
+        self.load_run(run);
+        self.playback.pace.reset();
         self.play_script(&script);
-        self.run.lesson_changed();
+        self.caches.lesson_changed();
     }
 
     /// Continues a puzzle's test once a script has ended. If the script was a test case, ends that case. If it was the
     /// shown solution, starts the test. Returns false unless the lesson part is a puzzle with tests.
     fn continue_test(&mut self) -> bool {
-        let Some(open) = self.run.mode.lesson_mut() else { return false };
+        let Some(open) = self.mode.lesson_mut() else { return false };
         if !matches!(open.part(), Part::Puzzle(puzzle) if puzzle.has_tests()) {
             return false;
         }
         if !open.end_case() {
             self.begin_test();
         }
-        self.run.lesson_changed();
+        self.caches.lesson_changed();
         true
     }
 
     /// Counts down the pause between two test cases, in real time. Returns true if the next case has begun.
     pub(in crate::app) fn rest_between_cases(&mut self, passed_us: u64) -> bool {
-        let test = self.run.mode.lesson_mut().and_then(OpenLesson::test_mut);
+        let test = self.mode.lesson_mut().and_then(OpenLesson::test_mut);
         let is_due = test.is_some_and(|test| test.rest(passed_us));
         if is_due {
             self.play_case();
@@ -218,7 +207,7 @@ impl RunPlayer<'_> {
 
     /// Plays the remaining cases of the puzzle's test at once.
     pub(super) fn skip_test(&mut self) {
-        for _ in 0..self.run.mode.puzzle_test().map_or(0, |test| test.cases.len()) {
+        for _ in 0..self.mode.puzzle_test().map_or(0, |test| test.cases.len()) {
             self.rest_between_cases(REST_US);
             self.perform_until(None);
         }

@@ -2,28 +2,10 @@
 
 use super::state::Lessons;
 use super::state::open::OpenLesson;
-use crate::app::mode::Mode;
 use crate::homework::practice::Exercise;
-use crate::scene::Withheld;
 
 /// A fresh seed is at most this, so that it's easy to read out.
 const FRESH_SEED_MAX: u32 = 9_999;
-
-impl Mode {
-    pub(in crate::app) fn shown_exercise(&self) -> Option<(&OpenLesson, Exercise)> {
-        let open = self.lesson()?;
-        Some((open, open.exercise?))
-    }
-
-    /// Returns what the stage must hide while a practice question is open.
-    pub(in crate::app) fn withheld(&self) -> Option<Withheld> {
-        self.shown_exercise().filter(|(open, _)| !open.is_over()).map(|(_, it)| it.withheld)
-    }
-
-    pub(in crate::app) fn practices_order(&self) -> bool {
-        self.shown_exercise().is_some_and(|(_, it)| it.withheld == Withheld::Order)
-    }
-}
 
 impl Lessons {
     pub(in crate::app) fn fresh_seed(&self) -> u32 {

@@ -2,96 +2,11 @@
 
 use super::state::board::PuzzleStatus;
 use super::state::open::{OpenLesson, Part};
-use crate::app::mode::Mode;
-use crate::app::state::editor::Editor;
-use crate::checked::narrow;
-use crate::dynamo::ids::OpId;
-use crate::dynamo::value::Value;
 use crate::lesson::{Judgment, Rule, move_of};
-use crate::projection::Selection;
-use crate::scenario::format::ShowWord;
-use crate::scene::StageView;
-use crate::sim::command::{ClientOp, Command};
+use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::sim::world::World;
 use crate::text::page::lesson as words;
 use crate::time::SimTime;
-use std::ops::RangeFrom;
-use std::rc::Rc;
-
-impl Mode {
-    /// Prefills each client's cart with its first put from the puzzle's solution, so that a put by the learner changes
-    /// something. Also turns off any conditional puts that earlier steps turned on.
-    pub(super) fn prepare_drafts(&self, editor: &mut Editor) {
-        let Some(Part::Puzzle(puzzle)) = self.lesson().map(|open| open.part()) else {
-            return;
-        };
-        for command in puzzle.solution.commands().iter().rev() {
-            if let Command::Invoke(request) = command
-                && let Some(draft) = editor.draft_mut(request.client.0)
-            {
-                draft.is_conditional = false;
-                if let ClientOp::Put { value: Value::Cart(items), condition: None, .. } =
-                    &request.operation
-                {
-                    draft.items = items.to_vec();
-                }
-            }
-        }
-    }
-
-    /// Starts a teacher's puzzle on the keys of its solution: each client on the first that it uses there. A built-in
-    /// puzzle's steps lead to its key.
-    pub(super) fn prepare_keys(
-        &self,
-        editor: &mut Editor,
-        world: &World,
-        selection: &mut Selection,
-    ) {
-        let Some(open) = self.lesson().filter(|open| open.name.is_empty()) else { return };
-        let Part::Puzzle(puzzle) = open.part() else { return };
-        let commands = puzzle.solution.commands();
-        let requests = Vec::from_iter(commands.iter().filter_map(Command::request));
-        let Some(first) = requests.first() else { return };
-        // Among the stored keys of a Merkle tree, finding the right one is the puzzle.
-        if selection.view == StageView::Repair && world.names().keys().nth(1).is_some() {
-            return;
-        }
-        for client in world.clients() {
-            let own = requests.iter().find(|it| it.client == client.id).unwrap_or(first);
-            editor.set_key(client.id.0, Rc::clone(&own.key), selection);
-        }
-        selection.key = Rc::clone(&first.key);
-        editor.fill_in_names(world);
-    }
-
-    pub(in crate::app) fn is_in_puzzle(&self) -> bool {
-        self.lesson().is_some_and(|open| open.phase.board().is_some())
-    }
-
-    /// Returns the IDs of the requests that the learner made in a puzzle. A new get waits for these to finish. Returns
-    /// `None` if the solution has a timed move or the puzzle is a teacher's, since the puzzle may then need overlapping
-    /// requests.
-    pub(super) fn awaited_by_get(&self, history: &History) -> Option<RangeFrom<OpId>> {
-        let open = self.lesson().filter(|open| open.is_being_solved() && !open.name.is_empty())?;
-        let Part::Puzzle(puzzle) = open.part() else { return None };
-        let given = history.done().iter().take(open.phase.board()?.before);
-        let first = OpId(narrow(given.filter(|it| it.command.takes_op()).count()));
-        (!puzzle.solution.has_timed_move()).then_some(first..)
-    }
-
-    /// Returns true if each puzzle move is delayed until the cluster has recovered from an outage. Returns false if that
-    /// delay could matter: the solution has a timed move, the lesson is about suspicions or hints, or a teacher wrote the
-    /// puzzle.
-    pub(in crate::app) fn waits_for_recovery(&self) -> bool {
-        let Some(open) = self.lesson().filter(|open| open.is_being_solved()) else { return false };
-        let Part::Puzzle(puzzle) = open.part() else { return false };
-        !open.name.is_empty()
-            && !puzzle.solution.has_timed_move()
-            && !open.shows(ShowWord::Suspicion)
-            && !open.shows(ShowWord::Handoff)
-    }
-}
 
 impl OpenLesson {
     pub(super) fn moves_made(&self, history: &History) -> usize {

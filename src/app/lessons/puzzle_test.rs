@@ -3,24 +3,13 @@
 use super::state::board::PuzzleStatus;
 use super::state::open::{OpenLesson, Part, ScriptState};
 use super::state::phase::Phase;
-use super::state::puzzle_test::{PuzzleTest, TestPhase};
-use crate::app::mode::Mode;
+use super::state::puzzle_test::TestPhase;
 use crate::lesson::LessonRun;
 use crate::sim::history::History;
 use crate::time::SimTime;
 
 /// How long a puzzle shows one test case's result before the next case begins, in real time.
 pub(super) const REST_US: u64 = 1_500_000;
-
-impl Mode {
-    pub(super) fn puzzle_test(&self) -> Option<&PuzzleTest> {
-        self.lesson()?.test()
-    }
-
-    pub(in crate::app) fn is_between_cases(&self) -> bool {
-        self.puzzle_test().is_some_and(|test| matches!(test.phase, TestPhase::Rests { .. }))
-    }
-}
 
 impl OpenLesson {
     /// Judges the learner's new moves once the cluster is idle, and offers to play the puzzle's test on them. Returns true

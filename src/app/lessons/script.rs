@@ -2,30 +2,13 @@
 
 use super::state::open::{Answered, OpenLesson, Part, ScriptState};
 use super::state::phase::Phase;
+use crate::app::document::Playhead;
 use crate::app::document::{Document, Edit};
-use crate::app::mode::Mode;
 use crate::app::state::playback::PlaybackState;
 use crate::lesson::{Act, NarratedStep};
 use crate::projection::Selection;
 use crate::sim::history::History;
 use crate::time::SimTime;
-
-impl Mode {
-    /// Returns the time of the next event in the running script.
-    pub(in crate::app) fn next_performed(
-        &self,
-        history: &History,
-        time: SimTime,
-    ) -> Option<SimTime> {
-        let open = self.lesson()?;
-        match &open.script_state {
-            ScriptState::Plays(performance, _) => {
-                performance.next_at(history).into_iter().chain(open.hold.next_after(time)).min()
-            }
-            _ => None,
-        }
-    }
-}
 
 impl OpenLesson {
     /// Advances the script to `until`, or to its end if `None`. Returns whether the script is over, or `None` if no
@@ -47,7 +30,7 @@ impl OpenLesson {
         if self.hold.next_after(document.time()) == Some(reached) {
             playback.hold();
         }
-        document.rest_until(now.max(reached));
+        Playhead { document, playback }.rest_until(now.max(reached));
         self.operations = performance.operations().to_vec();
         Some(is_over)
     }

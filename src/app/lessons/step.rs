@@ -40,11 +40,25 @@ pub(in crate::app) struct Tutor<'a> {
 
 impl Tutor<'_> {
     pub(super) fn player(&mut self) -> RunPlayer<'_> {
-        RunPlayer { run: self.run, outbox: self.outbox }
+        self.run.player(self.outbox)
+    }
+
+    /// Puts `run` on the stage. What the lesson opens beside it from here on stays open.
+    pub(super) fn load_run(&mut self, run: LessonRun) {
+        self.player().load_run(run);
+        self.run.refresh();
+    }
+
+    /// Leaves a puzzle's test, and puts the run with the learner's moves back on the stage. The test is offered again
+    /// unless it failed.
+    pub(in crate::app) fn return_to_moves(&mut self) {
+        if let Some(moves) = self.run.mode.lesson_mut().and_then(OpenLesson::leave_test) {
+            self.load_run(moves);
+        }
     }
 
     fn commander(&mut self) -> Commander<'_> {
-        Commander { run: self.run, outbox: self.outbox }
+        self.run.commander(self.outbox)
     }
 
     /// Handles a message for the current step. Returns where it leads, if that's outside this lesson.
@@ -119,7 +133,7 @@ impl Tutor<'_> {
         open.detour = None;
         open.came_by_link = at;
         let run = open.lesson.begin(at);
-        self.run.load_run(run);
+        self.load_run(run);
         self.enter(at);
         self.resume_part();
     }
@@ -165,7 +179,7 @@ impl Tutor<'_> {
             && let Part::Puzzle(puzzle) = open.part()
         {
             let board = open.lesson.board(puzzle);
-            self.run.load_run(board);
+            self.load_run(board);
         }
         if let Some(open) = self.run.mode.lesson_mut() {
             open.phase.show_solution();
@@ -181,7 +195,7 @@ impl Tutor<'_> {
             && !open.phase.is_shown()
             && open.test().is_some_and(PuzzleTest::has_failed)
         {
-            return self.run.return_to_moves();
+            return self.return_to_moves();
         }
         match open.at.checked_sub(1).filter(|_| open.phase.review().is_none()) {
             None if open.receipt.is_some() => self.show_review(),
@@ -213,7 +227,7 @@ impl Tutor<'_> {
         let Some(open) = self.run.mode.lesson_mut() else { return };
         open.end_detour();
         let run = open.begun.remove(&at).unwrap_or_else(|| open.lesson.begin(at));
-        self.run.load_run(run);
+        self.load_run(run);
         self.enter(at);
     }
 
@@ -229,7 +243,7 @@ impl Tutor<'_> {
         let next = lesson.steps().get(at + 1);
         if open.task.is_some() && next.is_some_and(|step| matches!(step.act, Act::Ask(_))) {
             // Marking plays the lesson's own scripts, so the student's earlier moves mustn't change the answer.
-            self.run.load_run(lesson.begin(at + 1));
+            self.load_run(lesson.begin(at + 1));
         } else if let Some(setup) = next.and_then(|step| step.setup.as_ref()) {
             let mut run = LessonRun {
                 history: self.run.document.history().aside(),
@@ -237,7 +251,7 @@ impl Tutor<'_> {
                 operations,
             };
             run.play(&lesson, setup);
-            self.run.load_run(run);
+            self.load_run(run);
         }
         self.enter(at + 1);
         self.autoplay();
@@ -250,10 +264,10 @@ impl Tutor<'_> {
         if !self.run.document.history().is_at_edge() {
             self.player().jump_to_end();
         }
-        if let Some(run) =
-            self.run.mode.lesson().and_then(|open| open.described(self.run.document.history()))
+        let history = self.run.document.history();
+        if let Some(end) = self.run.mode.lesson().and_then(|open| Some(open.described(history)?.at))
         {
-            self.run.document.rest_until(run.at);
+            self.run.playhead().rest_until(end);
         }
     }
 
@@ -265,7 +279,7 @@ impl Tutor<'_> {
         if described.is_some_and(|run| self.run.document.history().edge() > run.history.edge())
             && let Some(run) = self.run.mode.lesson_mut().and_then(|open| open.described.take())
         {
-            self.run.load_run(run);
+            self.load_run(run);
         }
     }
 
@@ -298,13 +312,13 @@ impl Tutor<'_> {
         self.run.selection.compared.clear();
         self.show_recap();
         if let Some(board) = board {
-            self.run.load_run(board);
+            self.load_run(board);
             self.begin_moves();
             self.run.mode.recall_puzzle_key(&mut self.run.selection);
-            self.run.follow_clients();
+            self.run.editor.follow_clients(self.run.document.world(), &mut self.run.selection);
             self.run.editor.gather_idle_clients(self.run.document.world(), &mut self.run.selection);
         }
-        self.run.follow_clients();
+        self.run.editor.follow_clients(self.run.document.world(), &mut self.run.selection);
         if let Some(open) = self.run.mode.lesson_mut() {
             open.start_from(self.run.document.history(), self.run.document.time());
         }
@@ -333,7 +347,7 @@ impl Tutor<'_> {
             && open.phase.has_recap()
         {
             let view = recap.view;
-            self.run.load_run(recap.run(&open.lesson));
+            self.load_run(recap.run(&open.lesson));
             self.run.show_view(view);
         }
     }
@@ -382,7 +396,7 @@ impl Tutor<'_> {
             board.before = before;
         }
         if let Some(run) = open.received_solution(before) {
-            self.run.load_run(run);
+            self.load_run(run);
         }
     }
 
@@ -392,7 +406,7 @@ impl Tutor<'_> {
         if self.lessons.current.slot.is_none()
             && let Some(run) = self.run.mode.resume_part(self.run.document.world())
         {
-            self.run.load_run(run);
+            self.load_run(run);
             self.player().jump_to_end();
             self.follow_lesson();
             self.begin_offered_test();
@@ -406,7 +420,7 @@ impl Tutor<'_> {
         let Some((review, outdated)) = open.summarize_receipt() else { return };
         let at = open.lesson.steps().len();
         if open.lesson.puzzle().is_none() {
-            self.run.load_run(open.lesson.begin(at));
+            self.load_run(open.lesson.begin(at));
         }
         self.enter(at);
         let Some(open) = self.run.mode.lesson_mut() else { return };

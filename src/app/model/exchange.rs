@@ -46,7 +46,7 @@ impl Model {
         before.selection.view = self.run.selection.view;
         self.exchange(&mut before);
         self.run.assign_coordinators();
-        self.run.document.seek_cursor(Cursor(0));
+        self.run.playhead().seek_cursor(Cursor(0));
         before
     }
 
@@ -129,7 +129,7 @@ impl Model {
         self.bookmark = None;
         self.run.show_view(StageView::Sequence);
         self.player().play();
-        self.run.steps.until = Some(end);
+        self.run.playback.until = Some(end);
     }
 
     pub(in crate::app) fn update_first_minute(&mut self, msg: FirstMinuteMsg) {

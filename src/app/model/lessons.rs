@@ -55,7 +55,7 @@ impl Model {
     /// Returns the active lesson's scene, if any.
     pub fn lesson(&self) -> Option<Rc<LessonScene>> {
         let open = self.run.mode.lesson()?;
-        let mut drawn = self.run.drawn_lesson.borrow_mut();
+        let mut drawn = self.run.caches.drawn_lesson.borrow_mut();
         Some(Rc::clone(drawn.get_or_insert_with(|| Rc::new(open.scene(&self.run, &self.lessons)))))
     }
 

@@ -240,7 +240,7 @@ impl Model {
         let OtherSystem { presets: [_, preset], scenario, sides, .. } = *it;
         let ([_, other], key) = (sides.runs, sides.selection.key);
         self.replace(Header::of(scenario), other.history);
-        self.run.seek_to(sides.end);
+        self.run.playhead().stop_at_time(sides.end);
         self.commander().select_key(key);
         self.run.editor.recall_carts(self.run.document.history(), self.run.document.time());
         self.run.close_panels();

@@ -301,14 +301,14 @@ impl Model {
         if let Some(slot) = slot {
             self.demo_player().begin_demo(slot);
         }
-        self.run.apply(Edit::RestoreStory, &mut self.outbox);
+        self.run.document.edit(Edit::RestoreStory, &mut self.outbox);
         if let Some(part) = part {
             self.begin_editing(part);
         }
         self.run.show_view(link.view.unwrap_or(self.run.opening_view()));
         self.run.selection.is_figure = link.embeds;
         if let Some(at) = link.at {
-            self.run.seek_to(at);
+            self.run.playhead().stop_at_time(at);
             // The end of a recovery or of a suspicion leaves no event in the file.
             let lapses = self
                 .run
@@ -319,7 +319,7 @@ impl Model {
             if self.run.document.time() < at
                 && (lapses || self.run.document.outage_ended(at).is_some())
             {
-                self.run.document.run_on_to(at);
+                self.run.playhead().run_on_to(at);
             }
             self.demo_player().seek_to_cue();
             self.run.editor.recall_carts(self.run.document.history(), self.run.document.time());

@@ -2,7 +2,7 @@
 
 use crate::app::document::Document;
 use crate::app::lectures::state::{Bookmark, DemoPanel};
-use crate::app::open_run::{OpenRun, Playhead};
+use crate::app::open_run::{OpenRun, PlayheadState};
 use crate::app::own_clocks::ClocksForm;
 use crate::app::own_history::HistoryForm;
 use crate::app::own_ring::OwnRingCard;
@@ -31,12 +31,12 @@ impl Model {
 
     /// Returns the current scene, computed at most once per update.
     pub fn scene(&self) -> Rc<Scene> {
-        let mut drawn = self.run.drawn.borrow_mut();
+        let mut drawn = self.run.caches.drawn.borrow_mut();
         Rc::clone(drawn.get_or_insert_with(|| {
             let view = self.run.view();
-            self.run.cache.borrow_mut().show(self.extras());
+            self.run.caches.scene.borrow_mut().show(self.extras());
             let occasion = self.occasion();
-            Rc::new(self.run.cache.borrow_mut().scene_for(&view, occasion))
+            Rc::new(self.run.caches.scene.borrow_mut().scene_for(&view, occasion))
         }))
     }
 
@@ -55,10 +55,10 @@ impl Model {
             && self.run.is_in_own_view()
         {
             let (run, here) = (self.run.document.history(), self.run.document.here());
-            if self.run.history_choice.is_none() && !self.run.shows_own_history() {
+            if self.run.selection.rung.is_none() && !self.run.shows_own_history() {
                 occasion.after_cue = demo.point_after_cue(run, here);
             }
-            if self.run.visit.is_none() {
+            if self.run.playback.visit.is_none() {
                 occasion.during_cue = demo.point_during_cue(run, here);
                 occasion.highlight = occasion.highlight.or_else(|| demo.rescue_at(run, here));
             }
@@ -100,7 +100,7 @@ impl Model {
         let view = self.run.view();
         // The first put is only setup.
         let focus = crate::scene::Focus { earlier_requests: 1, ..Default::default() };
-        let mut cache = self.run.cache.borrow_mut();
+        let mut cache = self.run.caches.scene.borrow_mut();
         cache.show(Extras { focus, ..Extras::default() });
         cache.stage(&view)
     }
@@ -146,7 +146,7 @@ impl Model {
         self.run.selection.view
     }
 
-    pub(crate) fn position(&self) -> Playhead {
+    pub(crate) fn position(&self) -> PlayheadState {
         self.run.position()
     }
 
@@ -167,7 +167,7 @@ impl Model {
     }
 
     pub(crate) fn demo_panel(&self) -> Option<DemoPanel> {
-        self.run.cues().demo_panel(self.bookmark.as_ref(), self.run.visit.as_deref())
+        self.run.cues().demo_panel(self.bookmark.as_ref(), self.run.playback.visit.as_deref())
     }
 
     pub(crate) fn way_back(&self) -> Option<Bookmark> {

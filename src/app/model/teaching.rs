@@ -179,7 +179,7 @@ impl Model {
             TeachMsg::SaveToPart => {
                 let mut is_saved = false;
                 self.teach(|teacher| is_saved = teacher.save_to_part().is_some());
-                if is_saved && self.run.apply(Edit::SetPart(None), &mut self.outbox) {
+                if is_saved && self.run.document.edit(Edit::SetPart(None), &mut self.outbox) {
                     self.outbox.remember();
                 }
             }
@@ -234,10 +234,10 @@ impl Model {
     }
 
     pub(super) fn begin_editing(&mut self, part: Rc<LecturePart>) {
-        self.run.apply(Edit::SetPart(Some(part)), &mut self.outbox);
+        self.run.document.edit(Edit::SetPart(Some(part)), &mut self.outbox);
         self.run.close_panels();
-        self.run.document.seek_to_edge();
-        self.run.follow_carts();
+        self.run.playhead().seek_to_edge();
+        self.run.editor.follow_carts(self.run.document.history(), &mut self.run.caches);
         self.outbox.remember();
     }
 }

@@ -2,34 +2,36 @@
 
 use super::OpenRun;
 use crate::app::document::editions::PastEdit;
-use crate::app::document::{Edit, Original};
+use crate::app::document::{Document, Original};
+use crate::app::lectures::progress::Cues;
 use crate::app::mode::Mode;
-use crate::app::outbox::Outbox;
 use crate::app::state::header::Reader;
 use crate::app::story::teacher_lines::follow;
 use crate::limits::CLIENTS_MAX;
 use crate::notation;
 use crate::notation::TypedText;
-use crate::question::Solver;
 use crate::scenario::LineLabel;
 use crate::scene::{Lock, StageView};
 use crate::sim::history::Logged;
 use crate::sim::story::{Author, PlayedRun, PlayedStory, with_replies};
 use std::rc::Rc;
 
-impl OpenRun {
-    /// Applies `edit` to the document, and lets go of what belonged to the old story. Returns true if the run changed.
-    pub(in crate::app) fn apply(&mut self, edit: Edit<'_>, outbox: &mut Outbox) -> bool {
-        let has_changed = outbox.accept(self.document.apply(edit)).unwrap_or(false);
-        // The ID of a message that was undone will be reused.
-        let next = self.document.history().edge_world().next_flight().0;
-        self.selection.message.take_if(|message| *message >= next);
-        self.overlays.close_outdated(&self.document);
-        has_changed
+/// What the user may do to the document, and what an edit starts from.
+#[derive(Clone, Copy)]
+pub(in crate::app) struct Editing<'a> {
+    pub document: &'a Document,
+    pub mode: &'a Mode,
+    /// Whether another run is loading, to replace this one.
+    pub is_opening: bool,
+}
+
+impl<'a> Editing<'a> {
+    pub fn cues(&self) -> Cues<'a> {
+        Cues::of(self.mode, self.document)
     }
 
     /// Says why the steps can't be edited, if they can't.
-    pub(in crate::app) fn lock(&self) -> Option<Lock> {
+    pub fn lock(&self) -> Option<Lock> {
         match self.document.lock_of_run() {
             Some(Lock::Traffic) => Some(Lock::Traffic),
             _ if self.cues().has_unplayed_cue() => Some(Lock::Scene),
@@ -37,58 +39,42 @@ impl OpenRun {
         }
     }
 
-    pub(in crate::app) fn can_edit(&self) -> bool {
+    pub fn can_edit(&self) -> bool {
         !self.mode.is_lesson()
             && !self.mode.is_first_minute()
-            && !self.is_opening()
+            && !self.is_opening
             && self.lock().is_none()
     }
 
     /// Returns true if the user's actions, such as a put or a kill, add steps to the list of steps. In an unedited lecture
     /// scene, an action starts a what-if run instead.
-    pub(in crate::app) fn adds_steps(&self) -> bool {
+    pub fn adds_steps(&self) -> bool {
         !self.cues().is_scene_as_opened() && self.can_edit()
     }
 
     /// Returns true if no step has happened yet, so that changing a setting edits the setup instead of adding a step.
-    pub(in crate::app) fn is_before_first_step(&self) -> bool {
+    pub fn is_before_first_step(&self) -> bool {
         self.document.history().last_done().is_none() && self.adds_steps()
     }
 
     /// Returns true if the user may drop or delay, in hindsight, a message that already arrived or was lost. They can't in
     /// a lesson, whose questions depend on its script. Nor can they with shopper traffic, whose messages aren't in the
     /// trace.
-    pub(in crate::app) fn offers_changes(&self) -> bool {
+    pub fn offers_changes(&self) -> bool {
         !self.mode.is_lesson()
             && self.document.history().edge_world().shop().is_none()
-            && !self.is_opening()
+            && !self.is_opening
     }
 
-    pub(in crate::app) fn can_add_client(&self) -> bool {
+    pub fn can_add_client(&self) -> bool {
         !self.mode.is_lesson()
-            && !self.is_opening()
+            && !self.is_opening
             && self.document.world().clients().len() < usize::from(CLIENTS_MAX)
-    }
-
-    /// Returns true if the current run was opened with a script and isn't a lesson.
-    pub(crate) fn can_replay(&self) -> bool {
-        self.document.header().has_script && !self.mode.is_lesson()
-    }
-
-    /// Returns why the **Text** panel is read-only, if it is. A story that the user typed stays editable even if it's too
-    /// long, so that they can shorten it.
-    pub(in crate::app) fn text_lock(&self) -> Option<Lock> {
-        let is_typed = self
-            .steps
-            .text
-            .as_ref()
-            .is_some_and(|it| it.edition == Some(self.document.history().root()));
-        self.lock().filter(|it| !(is_typed && *it == Lock::TooLong))
     }
 
     /// Copies the current branch and its list of steps, as the starting point of an edit. The unplayed parts of a lecture
     /// scene are left out, so that they stay a surprise.
-    pub(in crate::app) fn original(&self) -> Option<Original> {
+    pub fn original(&self) -> Option<Original> {
         let run = match self.cues().has_unplayed_cue() && self.cues().has_cue_ahead() {
             true => self.document.history().aside(),
             false => self.document.history().copy_of(self.document.history().position())?,
@@ -113,30 +99,8 @@ impl OpenRun {
         Some(Original { run: PlayedRun::recorded(run, played), header, has_new_waits })
     }
 
-    /// Calls `read` with the document's run, its story and its ledger.
-    pub(in crate::app) fn solved<T>(&self, read: impl FnOnce(&Solver<'_>) -> T) -> T {
-        let (run, played) = (self.document.history(), self.document.story());
-        read(&Solver { run, played: &played, ledger: self.cache.borrow_mut().ledger(run) })
-    }
-
-    /// Returns how many steps stand above the teacher's line whose row is open.
-    pub(in crate::app) fn open_line_place(&self) -> Option<usize> {
-        Some(self.document.header().lines().get(self.steps.open_line?)?.after)
-    }
-
-    /// Counts the steps before the moment on screen. If the user has opened a skipped step at that very moment, the count
-    /// includes it and the skipped steps before it.
-    pub(in crate::app) fn steps_before_playhead(&self, played: &PlayedStory) -> usize {
-        let done = played.steps_before(self.document.history().done().len());
-        let open =
-            self.steps.open.and_then(|id| played.story.index_of(id)).filter(|at| *at >= done);
-        let is_skipped =
-            |last: &usize| played.steps[done..=*last].iter().all(|it| it.command.is_none());
-        open.filter(is_skipped).map_or(done, |last| last + 1)
-    }
-
     /// Returns the edit that Undo would take back.
-    pub(in crate::app) fn edit_to_undo(&self) -> Option<&Rc<PastEdit>> {
+    pub fn edit_to_undo(&self) -> Option<&'a Rc<PastEdit>> {
         let edit = self.document.editions().last_action(self.document.history())?;
         let is_newest = !self.adds_steps()
             || self.document.history().commands().len() == edit.story.played.commands;
@@ -146,7 +110,7 @@ impl OpenRun {
 
     /// Returns the command that Undo would take back. Normally that's the last command before the moment on screen. While
     /// the user's actions go into the list of steps, it's the run's very last command.
-    pub(in crate::app) fn command_to_undo(&self) -> Option<&Logged> {
+    pub fn command_to_undo(&self) -> Option<&'a Logged> {
         let history = self.document.history();
         if self.adds_steps() {
             let last = history.commands().last()?;
@@ -156,13 +120,20 @@ impl OpenRun {
             if self.mode.may_undo(history) { Some(last) } else { None }
         }
     }
+}
+
+impl OpenRun {
+    /// Returns true if the current run was opened with a script and isn't a lesson.
+    pub(crate) fn can_replay(&self) -> bool {
+        self.document.header().has_script && !self.mode.is_lesson()
+    }
 
     /// Returns the last edit, if the caption should say what it changed. That's once the edited run has played to its end,
     /// and only in the Ring, Sequence, Quorum and Versions views. Other views may have a headline of their own.
     pub(in crate::app) fn compared_edit(&self) -> Option<&PastEdit> {
         use StageView::{Quorum, Ring, Sequence, Versions};
         let edit = self.document.editions().last_action(self.document.history())?;
-        if self.steps.until.is_some() {
+        if self.playback.until.is_some() {
             return None;
         }
         let has_played = self.document.history().done().len() == edit.story.played.commands
@@ -182,7 +153,7 @@ impl OpenRun {
     /// Returns the run as a story's text, or `None` if a story can't say all that it does.
     pub(in crate::app) fn story_text(&self) -> Option<String> {
         let Original { run: PlayedRun { history: run, played, .. }, header, .. } =
-            self.original()?;
+            self.editing().original()?;
         let printed = match &header.text {
             Some(typed) => typed.for_run(header.scenario(), &run, &played),
             None => notation::print(header.scenario(), &run, &played, notation::Ending::ForEditing),

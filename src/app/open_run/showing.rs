@@ -11,16 +11,15 @@ use crate::dynamo::ids::NodeId;
 use crate::limits::VIRTUAL_NODES_MAX;
 use crate::link;
 use crate::projection::{View, why};
-use crate::scene::{FlightRole, Focus, KeysChoice, Prompt, RepairChoice, StageView, Withheld};
+use crate::scene::{FlightRole, Focus, KeysChoice, Prompt, StageView, Withheld};
 use crate::sim::history::Cursor;
 use crate::sim::preview::Members;
-use crate::sim::story::Stop;
 use crate::time::SimTime;
 use std::rc::Rc;
 
 /// The playhead's position and playback state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Playhead {
+pub struct PlayheadState {
     pub now: SimTime,
     pub playback: Playback,
     pub speed: Speed,
@@ -42,9 +41,9 @@ impl OpenRun {
         }
     }
 
-    pub(in crate::app) fn position(&self) -> Playhead {
+    pub(in crate::app) fn position(&self) -> PlayheadState {
         let at_edge = self.document.history().is_at_edge();
-        Playhead {
+        PlayheadState {
             now: self.document.time(),
             playback: self.playback.mode,
             speed: self.playback.speed(),
@@ -64,58 +63,12 @@ impl OpenRun {
             || self.overlays.comparison().is_some_and(|it| it.is_playing)
     }
 
-    pub(in crate::app) fn pause(&mut self) {
-        self.playback.pause();
-    }
-
-    pub(in crate::app) fn seek_to_stop(&mut self, stop: Stop) {
-        self.pause();
-        self.document.seek(stop);
-    }
-
-    pub(in crate::app) fn seek_to(&mut self, time: SimTime) {
-        self.pause();
-        self.document.seek_to(time);
-    }
-
-    pub(in crate::app) fn seek_to_event(&mut self, event: u32) {
-        self.pause();
-        self.document.seek_to_event(event);
-    }
-
-    /// Plays until just before the command at `index`, or to the run's end if `index` is `None`.
-    pub(in crate::app) fn play_until_command(&mut self, index: Option<usize>) {
-        let next = index.map(|it| Stop::before(&self.document.history().commands()[it]));
-        self.steps.until = Some(next.unwrap_or_else(|| Stop::at_edge(self.document.history())));
-        self.playback.continue_in(Playback::Playing, false);
-    }
-
-    pub(in crate::app) fn has_finished_step(&self) -> bool {
-        self.steps.until.is_some_and(|until| self.document.history().cursor() >= until.cursor)
-    }
-
-    /// Goes to the end of the inserted step that is playing. Returns false if none is.
-    pub(in crate::app) fn finish_step(&mut self) -> bool {
-        self.steps.until.take().map(|until| self.seek_to_stop(until)).is_some()
-    }
-
-    /// Returns true if playback has reached the end of a demo's cue, or of a newly inserted step. Playback must stop there
-    /// explicitly, because a run with traffic never goes idle.
-    pub(in crate::app) fn has_finished_cue(&self) -> bool {
-        let until = self.mode.demo().and_then(|demo| demo.until);
-        until.is_some_and(|until| self.document.here() >= until) || self.has_finished_step()
-    }
-
     pub(in crate::app) fn show_view(&mut self, view: StageView) {
-        self.selection.view = view;
-        self.history_choice = None;
-        // These views have their controls among the cards.
-        let has_card = matches!(view, StageView::Keys | StageView::Repair | StageView::Load);
-        let is_card_covered =
-            has_card && matches!(self.panel, Panel::Client(_) | Panel::Rules | Panel::Network);
-        if is_card_covered || self.panel == Panel::OwnHistory {
-            self.panel = Panel::Home;
-        }
+        self.panel.show_view(view, &mut self.selection);
+    }
+
+    pub(in crate::app) fn close_panels(&mut self) {
+        self.panel.close(&mut self.selection);
     }
 
     /// Returns the view in which the run opens. On a large screen, a built-in demo may choose a different view from the
@@ -169,13 +122,6 @@ impl OpenRun {
         }
     }
 
-    /// Closes the open panel and the inspectors.
-    pub(in crate::app) fn close_panels(&mut self) {
-        self.panel = Panel::Home;
-        self.selection.node = None;
-        self.selection.message = None;
-    }
-
     /// Returns true while the card for typing a history is open.
     pub(in crate::app) fn shows_own_history(&self) -> bool {
         self.panel == Panel::OwnHistory && !self.mode.is_lesson()
@@ -184,7 +130,7 @@ impl OpenRun {
     /// Lists the **Why?** questions that the page offers about this node and the selected key.
     pub(crate) fn prompts(&self, node: u16) -> Vec<Prompt> {
         let world = self.document.world();
-        let mut cache = self.cache.borrow_mut();
+        let mut cache = self.caches.scene.borrow_mut();
         let key = world.names().key_or_unused(&self.selection.key);
         why::prompts(
             NodeId(node),
@@ -232,12 +178,6 @@ impl OpenRun {
         self.selection.hidden
     }
 
-    pub(in crate::app) fn choose_pair(&mut self, pair: [u16; 2]) {
-        let picked_after = self.document.history().done().len();
-        self.selection.repair =
-            RepairChoice { pair: Some(pair), picked_after, ..self.selection.repair };
-    }
-
     /// Ends the preview, so that the Keys view shows the run again. Does nothing in a lesson, whose steps control the
     /// preview.
     pub(in crate::app) fn end_preview(&mut self) {
@@ -269,7 +209,7 @@ impl OpenRun {
 
     /// Pauses, and opens the explanation that answers `question`.
     pub(in crate::app) fn ask_why(&mut self, question: Option<Question>, outbox: &mut Outbox) {
-        self.pause();
+        self.playback.pause();
         let story = self.story_to_save();
         if question.is_some_and(|it| self.overlays.explain(it, &self.document, story.as_deref())) {
             self.selection.node = None;

@@ -193,7 +193,8 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
                 "{case}"
             );
             assert!(
-                model.run().outline().step_list().rows.len() <= 10 && model.run().lock().is_none(),
+                model.run().outline().step_list().rows.len() <= 10
+                    && model.run().editing().lock().is_none(),
                 "{case}"
             );
             let [alone, beside] = PRESENTED.map(|size| {

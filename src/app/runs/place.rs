@@ -3,7 +3,6 @@
 
 use crate::app::Draft;
 use crate::app::document::{Document, Edit, StoredBranch};
-use crate::app::lectures::demo::DemoPlayer;
 use crate::app::lectures::state::{Bookmark, Slot};
 use crate::app::lectures::stored::StoredWhatIf;
 use crate::app::mode::Mode;
@@ -133,9 +132,10 @@ impl Place {
         let header = Rc::new(Header::of(scenario).in_place_of(stored.header()));
         let mut run =
             OpenRun::new(Document::of_script(header, history, SimTime::ZERO), Mode::Workbench);
-        let mut player = DemoPlayer { run: &mut run, outbox: &mut Outbox::default() };
+        let outbox = &mut Outbox::default();
+        let mut player = run.demo_player(outbox);
         player.begin_demo(slot);
-        player.run.apply(Edit::RestoreStory, player.outbox);
+        player.document.edit(Edit::RestoreStory, player.outbox);
         player.repeat(what_if)?;
         let [own, other] = [&run.document, stored].map(|it| {
             let commands = it.history().commands().iter();
@@ -152,7 +152,7 @@ impl Place {
         outbox: &mut Outbox,
     ) {
         if let Some(what_if) = &self.what_if
-            && let Some(way_back) = (DemoPlayer { run, outbox }).repeat(what_if)
+            && let Some(way_back) = run.demo_player(outbox).repeat(what_if)
         {
             *bookmark = Some(way_back);
         } else if let Some(way_back) = self.bookmark()
@@ -160,13 +160,14 @@ impl Place {
         {
             *bookmark = Some(way_back);
         }
-        run.apply(Edit::Reopen { edited: self.edited, branches: self.branches }, outbox);
+        run.refresh();
+        run.document.edit(Edit::Reopen { edited: self.edited, branches: self.branches }, outbox);
         run.show_view(self.view.unwrap_or(run.selection.view));
-        run.pause();
-        run.document.run_on_to(SimTime(self.at_us));
-        DemoPlayer { run, outbox }.seek_to_cue();
-        self.cursor.into_iter().for_each(|it| run.document.seek_within_instant(Cursor(it)));
-        self.screen.into_iter().for_each(|it| DemoPlayer { run, outbox }.show_screen(it));
+        run.playback.pause();
+        run.playhead().run_on_to(SimTime(self.at_us));
+        run.demo_player(outbox).seek_to_cue();
+        self.cursor.into_iter().for_each(|it| run.playhead().seek_within_instant(Cursor(it)));
+        self.screen.into_iter().for_each(|it| run.demo_player(outbox).show_screen(it));
         // Up to 0.5.0, a client drafted a cart even for a key that holds text. That becomes the text to put.
         for draft in self.drafts.iter_mut().filter(|draft| draft.values == ValueKind::Carts) {
             if ValueKind::of_key(run.document.history(), &draft.key) == Some(ValueKind::Numbers) {
@@ -176,8 +177,9 @@ impl Place {
         if self.drafts.len() == run.editor.drafts().len() {
             let world = run.document.world();
             run.editor.restore(&self.drafts, world, &mut run.selection);
-            if !run.has_scripted_carts() {
-                run.editor.keep_carts(run.cache.get_mut().ledger(run.document.history()), world);
+            if !run.mode.has_scripted_carts(run.document.history()) {
+                run.editor
+                    .keep_carts(run.caches.scene.get_mut().ledger(run.document.history()), world);
             }
             for (client, op) in self.connections {
                 run.editor.await_connection(client, OpId(op));
@@ -185,7 +187,7 @@ impl Place {
             run.selection.blind_clients = self.blind_clients;
         }
         if let Some(key) = self.key {
-            run.look_at(key);
+            run.selection.key = key;
         }
         if let Some(row) = self.open_row {
             run.steps.open = run.outline().step_list().rows.get(row).map(|it| it.id);

@@ -5,7 +5,9 @@ mod coordinators;
 mod values;
 
 use super::put::WaitingPut;
+use super::steps::Progress;
 use crate::app::Draft;
+use crate::app::state::caches::Caches;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
@@ -14,6 +16,7 @@ use crate::scene::ValueKind;
 use crate::scene::conditions::seat_number;
 use crate::sim::client::{Client, OpKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
+use crate::sim::fill;
 use crate::sim::history::History;
 use crate::sim::world::World;
 use crate::time::SimTime;
@@ -38,6 +41,8 @@ pub(in crate::app) struct Editor {
     /// Overrides the draft's coordinator for the current request.
     pub coordinator_override: Option<NodeId>,
     pub waiting_put: Option<WaitingPut>,
+    /// The moment of the run for which the clients' carts were last worked out.
+    pub followed: Option<Progress>,
 }
 
 /// A read in progress, with the draft as it was when the read started.
@@ -48,6 +53,33 @@ struct PendingRead {
 }
 
 impl Editor {
+    /// Returns what `key` holds in `run`, or will hold after a put.
+    pub fn kind_of(&self, run: &History, key: &Rc<str>) -> ValueKind {
+        ValueKind::of_key(run, key).unwrap_or_else(|| self.values(key))
+    }
+
+    /// Returns the commands that store the clients' own carts before a `Fill`. Without them, a client's first put would
+    /// conflict with the cart that `Fill` stores under the same key. They're added under every preset, because the run may
+    /// be replayed on any of them.
+    pub fn own_carts(&self, command: &Command, world: &World) -> Vec<Command> {
+        let Command::Fill(count) = command else { return Vec::new() };
+        let is_own = |cart: &u16| self.drafts.iter().any(|it| it.key == fill::name(*cart));
+        let own = world.filled().missing(*count).filter(is_own);
+        own.map(|cart| Command::Seed(fill::own_cart(cart))).collect()
+    }
+
+    /// Updates what the forms take from the run.
+    pub fn follow(&mut self, run: &History, selection: &mut Selection) {
+        self.follow_connections(run.world());
+        self.follow_values(run);
+        self.keep_blind(selection);
+    }
+
+    /// Gives each client the cart that it holds at the moment on screen.
+    pub fn follow_carts(&mut self, run: &History, caches: &mut Caches) {
+        self.follow_run(caches.scene.get_mut().ledger(run), run.world());
+    }
+
     pub fn drafts(&self) -> &[Rc<Draft>] {
         &self.drafts
     }

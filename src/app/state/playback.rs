@@ -1,8 +1,11 @@
 //! Whether and how fast time runs. `time_travel/play.rs` moves the playhead accordingly.
 
 use super::hurry::Hurry;
+use crate::app::lessons::state::Pace;
+use crate::app::visit::Visit;
 use crate::app::{Playback, Speed};
 use crate::checked::narrow;
+use crate::sim::story::Stop;
 use crate::time::SimTime;
 
 /// Caps the time between frames so that playback doesn't jump after the tab was in the background.
@@ -20,6 +23,10 @@ pub(in crate::app) struct PlaybackState {
     pub hurry: Option<Hurry>,
     /// Whether playback paused by itself with messages in flight, so that the next action resumes it.
     is_holding: bool,
+    /// The point at which a newly inserted step ends. `None` unless such a step is playing.
+    pub until: Option<Stop>,
+    pub pace: Pace,
+    pub visit: Option<Box<Visit>>,
 }
 
 impl Default for PlaybackState {
@@ -32,6 +39,9 @@ impl Default for PlaybackState {
             fast_forward_end: None,
             hurry: None,
             is_holding: false,
+            until: None,
+            pace: Pace::default(),
+            visit: None,
         }
     }
 }
@@ -63,8 +73,8 @@ impl PlaybackState {
     /// Ends any fast-forward or temporary speed-up, and continues in `mode`. With `ignores_held`, playback doesn't wait for
     /// messages that are currently held back.
     pub fn continue_in(&mut self, mode: Playback, ignores_held: bool) {
-        *self =
-            Self { mode, ignores_held, speed: self.speed, carry: self.carry, ..Self::default() };
+        (self.mode, self.ignores_held) = (mode, ignores_held);
+        (self.fast_forward_end, self.hurry, self.is_holding) = (None, None, false);
     }
 
     pub fn pause(&mut self) {
@@ -85,7 +95,8 @@ impl PlaybackState {
 
     /// Pauses and forgets everything but the speed, for another run.
     pub fn reset(&mut self) {
-        *self = Self { speed: self.speed, ..Self::default() };
+        self.continue_in(Playback::Paused, false);
+        (self.carry, self.until) = (0, None);
     }
 
     /// Starts fast-forwarding to `end` over the next frames.

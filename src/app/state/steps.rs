@@ -3,6 +3,7 @@
 use super::header::Header;
 use super::story_text::{StoryText, TypedSteps};
 use crate::app::ClusterDraft;
+use crate::app::document::Document;
 use crate::app::verdicts::VerdictLine;
 use crate::check::findings::Verdicts;
 use crate::dynamo::node::Cluster;
@@ -11,6 +12,7 @@ use crate::dynamo::policy::{Knob, KnobValue};
 use crate::notation::WaitingLine;
 use crate::scene::{CardTone, Lock, NetworkPanel, QuorumPanel, SystemPanel};
 use crate::sim::history::{BranchId, Cursor, History};
+use crate::sim::story::PlayedStory;
 use crate::sim::story::{StepId, Stop, Timing};
 use crate::sim::trace::{TraceKind, place};
 use crate::sim::world::World;
@@ -194,10 +196,6 @@ pub(in crate::app) struct Steps {
     pub open_line: Option<usize>,
     /// The place that the teacher has chosen under **Ask the class**.
     pub question_place: Option<usize>,
-    /// The point at which a newly inserted step ends. `None` unless such a step is playing.
-    pub until: Option<Stop>,
-    /// The moment of the run for which the clients' carts were last worked out.
-    pub followed: Option<Progress>,
     pub rows: RefCell<Option<Rows>>,
     pub setup: RefCell<Option<KnownSetup>>,
     pub verdicts: RefCell<Verdicts>,
@@ -207,6 +205,21 @@ pub(in crate::app) struct Steps {
 }
 
 impl Steps {
+    /// Returns how many steps stand above the teacher's line whose row is open.
+    pub fn open_line_place(&self, document: &Document) -> Option<usize> {
+        Some(document.header().lines().get(self.open_line?)?.after)
+    }
+
+    /// Counts the steps before the moment on screen. If the user has opened a skipped step at that very moment, the count
+    /// includes it and the skipped steps before it.
+    pub fn before_playhead(&self, document: &Document, played: &PlayedStory) -> usize {
+        let done = played.steps_before(document.history().done().len());
+        let open = self.open.and_then(|id| played.story.index_of(id)).filter(|at| *at >= done);
+        let is_skipped =
+            |last: &usize| played.steps[done..=*last].iter().all(|it| it.command.is_none());
+        open.filter(is_skipped).map_or(done, |last| last + 1)
+    }
+
     /// Clears the cached rows and verdicts, which were built from the trace.
     pub fn forget_rows(&mut self) {
         (self.rows, self.verdicts) = Default::default();

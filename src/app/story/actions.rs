@@ -86,7 +86,9 @@ impl Offered {
             Action::StoreCarts => {
                 Self::at_once(world.filled().count < CARTS, ClusterMsg::Fill(CARTS))
             }
-            Action::AddClient => Self::at_once(run.can_add_client(), ChangeMsg::AddClient),
+            Action::AddClient => {
+                Self::at_once(run.editing().can_add_client(), ChangeMsg::AddClient)
+            }
             Action::Shop => match world.shop().filter(|it| it.is_open()) {
                 Some(_) => Self::AtOnce(ShopMsg::Close.into()),
                 None => Self::AtOnce(
@@ -101,7 +103,7 @@ impl Offered {
             Action::Restore if world.hosts().iter().all(|it| it.health != Health::Down) => {
                 Self::Choices(Vec::new())
             }
-            Action::AskClass if !run.can_edit() => Self::Choices(Vec::new()),
+            Action::AskClass if !run.editing().can_edit() => Self::Choices(Vec::new()),
             Action::AskClass
             | Action::Restore
             | Action::Clock

@@ -20,8 +20,8 @@ impl Outline<'_> {
     /// Returns how many steps stand above the new question. Unless the teacher chose, it goes at the playhead. At the run's
     /// end it goes before the last request, so that there is something to guess.
     fn question_place(&self, story: &PlayedStory) -> usize {
-        let (steps, done) = (story.story.steps(), self.run.steps_before_playhead(story));
-        match self.run.steps.question_place {
+        let (steps, done) = (story.story.steps(), self.steps.before_playhead(self.document, story));
+        match self.steps.question_place {
             Some(chosen) => chosen.min(steps.len()),
             None if done < steps.len() => done,
             None => steps.iter().rposition(|it| it.command.request().is_some()).unwrap_or(done),
@@ -29,7 +29,7 @@ impl Outline<'_> {
     }
 
     pub(crate) fn ask_form(&self) -> AskForm {
-        let (story, run) = (self.run.document.story(), self.run.document.history());
+        let (story, run) = (self.document.story(), self.document.history());
         let rows = self.step_list().rows;
         let steps =
             story.story.steps().iter().enumerate().filter(|(_, step)| step.target().is_none());
@@ -39,7 +39,7 @@ impl Outline<'_> {
             Some((words::before(row.number, &phrase), at))
         });
         let places = places.chain([(words::AT_THE_END.to_owned(), story.steps.len())]).collect();
-        let (place, lines) = (self.question_place(&story), self.run.document.header().lines());
+        let (place, lines) = (self.question_place(&story), self.document.header().lines());
         // A request that is still playing counts with its end.
         let run = until_quiet(run.copy_of(run.position()).unwrap_or_else(|| run.aside()));
         let solver = Solver { run: &run, played: &story, ledger: &Ledger::of(run.whole_trace()) };
@@ -50,8 +50,8 @@ impl Outline<'_> {
 impl StoryEditor<'_> {
     /// Adds an `Ask:` line at the form's place, and an `Answer:` line unless `answer` is `None`.
     pub(super) fn ask(&mut self, question: &str, answer: Option<&str>) -> Option<()> {
-        let (original, listed) = (self.run.original()?, self.run.document.story());
-        let place = self.run.outline().question_place(&listed);
+        let (original, listed) = (self.editing().original()?, self.document.story());
+        let place = self.outline().question_place(&listed);
         let ask = [TeacherLine::new(place, LineLabel::Ask, question)];
         let mut new = super::teacher_lines::follow(&ask, [&listed.story, original.story()], None);
         let after = new[0].after;
@@ -60,7 +60,7 @@ impl StoryEditor<'_> {
         let at = lines.partition_point(|it| it.after <= after);
         lines.splice(at..at, new);
         self.replace_lines(&original, lines, story_text::addition(&ask[0].to_string()), None)?;
-        self.run.panel = crate::app::Panel::Home;
+        *self.panel = crate::app::Panel::Home;
         Some(())
     }
 }

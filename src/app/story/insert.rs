@@ -60,14 +60,14 @@ impl Reviser<'_> {
     /// command as usual. That happens at the run's end, and for commands such as starting traffic, which begin a stretch
     /// that can't be replayed.
     pub(in crate::app) fn add_step(&mut self, command: &Command) -> Option<bool> {
-        if !self.run.adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_)) {
+        if !self.editing().adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_))
+        {
             return None;
         }
-        self.run.selection.request = None;
-        let run = self.run.document.history();
-        let replaces_last = continues_setting(run, self.run.document.time(), command);
+        self.selection.request = None;
+        let run = self.document.history();
+        let replaces_last = continues_setting(run, self.document.time(), command);
         let replayed = self
-            .run
             .document
             .editions()
             .first_story(run)
@@ -77,10 +77,10 @@ impl Reviser<'_> {
             let place = if replaces_last { Place::InsteadOfLast } else { Place::AtPlayhead };
             return Some(self.insert_step(command, place).is_some());
         }
-        self.run.steps.open = None;
+        self.steps.open = None;
         if replaces_last
-            && self.run.apply(Edit::Retract, self.outbox)
-            && changes_nothing(command, self.run.document.history())
+            && self.document.edit(Edit::Retract, self.outbox)
+            && changes_nothing(command, self.document.history())
         {
             return Some(true);
         }
@@ -88,8 +88,8 @@ impl Reviser<'_> {
     }
 
     pub(super) fn insert_step(&mut self, command: &Command, place: Place) -> Option<()> {
-        let (original, mut past) = (self.run.original()?, self.run.document.history().aside());
-        let at = self.run.steps_before_playhead(&original.run.played);
+        let (original, mut past) = (self.editing().original()?, self.document.history().aside());
+        let at = self.steps.before_playhead(self.document, &original.run.played);
         let last = past
             .commands()
             .len()
@@ -102,8 +102,12 @@ impl Reviser<'_> {
             .find(|it| last.is_some() && it.1.command == last)
             .map(|it| it.0.id);
         let is_undone = changes_nothing(command, &past);
-        let mut commands = self.run.own_carts(command).into_iter().chain([command.clone()]);
-        if !commands.all(|it| past.act(self.run.document.time(), it)) {
+        let mut commands = self
+            .editor
+            .own_carts(command, self.document.world())
+            .into_iter()
+            .chain([command.clone()]);
+        if !commands.all(|it| past.act(self.document.time(), it)) {
             self.outbox.notify(Tone::Error, log::full());
             return None;
         }
@@ -118,23 +122,21 @@ impl Reviser<'_> {
         let name = log::step_name(past.world().names(), command, message);
         let mut description = Description::new(name);
         description.shown = Some(id);
-        let time = self.run.document.time();
-        self.run.steps.open = None;
+        let time = self.document.time();
+        self.steps.open = None;
         self.replay_story(&original, original.revised(story, description))?;
         if is_undone {
-            let next = self.run.document.history().commands().get(last?);
-            self.run
-                .document
-                .seek_cursor(next.map_or(self.run.document.history().edge(), |it| it.after));
-            self.run
-                .document
-                .rest_until(time.min(self.run.document.history().next_at().unwrap_or(time)));
+            let next = self.document.history().commands().get(last?);
+            let cursor = next.map_or(self.document.history().edge(), |it| it.after);
+            self.playhead().seek_cursor(cursor);
+            let time = time.min(self.document.history().next_at().unwrap_or(time));
+            self.playhead().rest_until(time);
         } else if !command.is_setting() {
-            let mut later = self.run.document.history().done().len()
-                ..self.run.document.history().commands().len();
+            let mut later =
+                self.document.history().done().len()..self.document.history().commands().len();
             let next =
-                later.find(|it| self.run.document.history().commands()[*it].command.is_numbered());
-            self.run.play_until_command(next);
+                later.find(|it| self.document.history().commands()[*it].command.is_numbered());
+            self.playhead().play_until_command(next);
         }
         Some(())
     }

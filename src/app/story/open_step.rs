@@ -60,14 +60,14 @@ impl Outline<'_> {
             is_setting: false,
             note: None,
         };
-        if !self.run.can_edit() {
+        if !self.editing().can_edit() {
             return read_only;
         }
         self.editable_step(id).unwrap_or(read_only)
     }
 
     fn editable_step(&self, id: StepId) -> Option<OpenStep> {
-        let original = self.run.original()?;
+        let original = self.editing().original()?;
         let (run, played) = (&original.run.history, &original.run.played);
         let (at, steps) = (played.story.index_of(id)?, played.story.steps());
         let (step, logged) = (&steps[at], played.steps[at].command.map(|it| &run.commands()[it]));

@@ -2,12 +2,12 @@
 
 use super::teacher_lines::follow;
 use super::{Original, Revised};
+use crate::app::document::Document;
 use crate::app::document::Edit;
-use crate::app::open_run::OpenRun;
-use crate::app::sequence::{Scroll, SequenceMsg};
 use crate::app::state::notices::Topic;
 use crate::app::state::side_by_side::{self, Replay, SideBySide};
 use crate::app::time_travel::travel::Reviser;
+use crate::projection::Selection;
 use crate::projection::systems;
 use crate::sim::command::Command;
 use crate::sim::history::Logged;
@@ -24,7 +24,8 @@ impl Reviser<'_> {
         mut revised: Revised,
     ) -> Option<()> {
         let Revised { story, header, description } = &mut revised;
-        let (old_lines, open) = (original.header.lines(), self.run.open_line_place());
+        let (old_lines, open) =
+            (original.header.lines(), self.steps.open_line_place(self.document));
         let followed = || follow(old_lines, [original.story(), story], open);
         let lines = description.lines.take().unwrap_or_else(followed);
         if header.lines() != lines {
@@ -34,49 +35,42 @@ impl Reviser<'_> {
         if story == original.story() && header.lines() == old_lines {
             return None;
         }
-        // A changed arrow stays in sight.
-        let scroll = self.run.scroll.filter(|_| description.message.is_some());
-        let scroll = scroll.and_then(|it| it.offset(self.run.document.history()));
-        self.show_edition(Edit::Replay(original, Box::new(revised)))?;
-        self.run.scroll = scroll
-            .and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), self.run.document.history()));
-        Some(())
+        self.show_edition(Edit::Replay(original, Box::new(revised)))
     }
 
     /// Applies an edit that makes a new edition, and shows it. Undo leads back to the old one.
     pub(super) fn show_edition(&mut self, edit: Edit<'_>) -> Option<()> {
-        let open = self.run.steps.open;
+        let open = self.steps.open;
         if !self.travel(edit) {
             return None;
         }
         // The next action plays on.
-        self.run.playback.hold();
+        self.playback.hold();
         self.outbox.notices.withdraw(Topic::Branches);
         self.outbox.notices.withdraw(Topic::Time);
-        self.run.scroll = None;
-        self.run.steps.open = open.filter(|id| self.run.document.story().step(*id).is_some());
-        (self.run.steps.open_line, self.run.steps.question_place) = (None, None);
+        self.steps.open = open.filter(|id| self.document.story().step(*id).is_some());
+        (self.steps.open_line, self.steps.question_place) = (None, None);
         Some(())
     }
 }
 
 /// Returns the run before and after its last edit, side by side.
-pub(in crate::app) fn beside_last_edition(run: &OpenRun) -> Option<SideBySide> {
-    let edit = Rc::clone(run.document.editions().last_action(run.document.history())?);
-    let mut old = with_replies(run.document.history().copy_of(edit.before.position)?);
+pub(in crate::app) fn beside_last_edition(
+    document: &Document,
+    selection: &Selection,
+) -> Option<SideBySide> {
+    let edit = Rc::clone(document.editions().last_action(document.history())?);
+    let mut old = with_replies(document.history().copy_of(edit.before.position)?);
     // A setting after the last request affected nothing, and its headline would misname the run.
     let is_setting = |it: &Logged| matches!(*it.command, Command::Set(_) | Command::Network(_));
     while old.commands().last().is_some_and(is_setting) && old.retract() {}
-    let new = run.document.history().copy_of(run.document.history().position())?;
+    let new = document.history().copy_of(document.history().position())?;
     let presets = [
-        run.document
-            .editions()
-            .header(run.document.history().root_of(edit.before.position)?)?
-            .preset,
-        run.document.header().preset,
+        document.editions().header(document.history().root_of(edit.before.position)?)?.preset,
+        document.header().preset,
     ];
     let end = old.world().now().max(new.world().now());
-    let selection = run.selection.without_picks();
+    let selection = selection.without_picks();
     let mut sides =
         SideBySide::new([old, new].map(|it| Replay::new(it, VecDeque::new())), end, selection);
     let runs = sides.runs.each_mut().map(|Replay { history, cache, .. }| systems::Side {

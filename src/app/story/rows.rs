@@ -169,15 +169,15 @@ impl StepRow {
 
 impl Outline<'_> {
     pub(crate) fn step_list(&self) -> StepList {
-        let (run, lock) = (self.run.document.history(), self.run.lock());
+        let (run, lock) = (self.document.history(), self.editing().lock());
         let (done, all) = (run.done().len(), run.commands().len());
-        let hides_future = self.run.cues().has_unplayed_cue();
+        let hides_future = self.editing().cues().has_unplayed_cue();
         let progress = match hides_future {
             true => Progress::of(run, run.world(), done),
             false => Progress::of(run, run.edge_world(), all),
         };
         let first = if all > STEPS_MAX { (done / PAGE * PAGE).saturating_sub(PAGE) } else { 0 };
-        let mut known = self.run.steps.rows.borrow_mut();
+        let mut known = self.steps.rows.borrow_mut();
         let outdated = known.take_if(|it| it.made_at != (progress, first, lock));
         let known = known.get_or_insert_with(|| {
             let listed = first..if all > STEPS_MAX { all.min(first + 2 * PAGE) } else { all };
@@ -192,9 +192,9 @@ impl Outline<'_> {
             let lines = self.line_rows().into();
             Rows { made_at: (progress, first, lock), rows, lines, unlisted, open: None }
         });
-        known.open.take_if(|it| Some(it.id) != self.run.steps.open);
+        known.open.take_if(|it| Some(it.id) != self.steps.open);
         if known.open.is_none() {
-            known.open = self.run.steps.open.map(|id| Rc::new(self.open_step(id)));
+            known.open = self.steps.open.map(|id| Rc::new(self.open_step(id)));
         }
         let is_ahead = |row: &Rc<StepRow>| row.after.is_some_and(|it| it >= run.cursor());
         let begun = known.rows.iter().rposition(|it| !is_ahead(it)).map_or(0, |last| last + 1);
@@ -205,26 +205,24 @@ impl Outline<'_> {
             lock,
             open: known.open.clone(),
             lines: Rc::clone(&known.lines),
-            open_line: self.run.steps.open_line,
-            waiting: self.run.document.header().text.as_ref().map(|it| Rc::clone(&it.waiting)),
+            open_line: self.steps.open_line,
+            waiting: self.document.header().text.as_ref().map(|it| Rc::clone(&it.waiting)),
         }
     }
 
     fn rows(&self, listed: Range<usize>, hides_future: bool) -> Vec<StepRow> {
-        let (run, mut cache) = (self.run.document.history(), self.run.cache.borrow_mut());
+        let (run, mut cache) = (self.document.history(), self.caches.scene.borrow_mut());
         let world = if hides_future { run.world() } else { run.edge_world() };
         let mut keys =
             run.commands().iter().filter_map(|it| it.command.request()).map(|it| &it.key);
         let names_keys = keys.next().is_some_and(|first| keys.any(|it| it != first));
         let is_whole = listed.len() == run.commands().len();
-        let story =
-            if is_whole { self.run.document.story() } else { self.run.document.empty_story() };
+        let story = if is_whole { self.document.story() } else { self.document.empty_story() };
         let known = Known { run, story: &story, ledger: cache.ledger(run), world, names_keys };
-        let edit = if is_whole { self.run.document.editions().latest(run) } else { None };
+        let edit = if is_whole { self.document.editions().latest(run) } else { None };
         let mut rows = known.in_story_order(known.rows(listed));
         let requests = Vec::from_iter(rows.iter().filter_map(|it| it.request.map(OpId)));
-        let judged =
-            self.run.steps.verdicts.borrow_mut().judge(run, known.ledger, world, &requests);
+        let judged = self.steps.verdicts.borrow_mut().judge(run, known.ledger, world, &requests);
         let compared = edit.filter(|it| it.story.played.commands == run.commands().len());
         for row in &mut rows {
             known.add_result(row, &judged);
@@ -240,9 +238,9 @@ impl Outline<'_> {
     pub(super) fn end_of_row(&self, id: StepId) -> Option<Stop> {
         let list = self.step_list();
         let at = list.rows.iter().position(|it| it.id == id)?;
-        let edge = Stop::at_edge(self.run.document.history());
+        let edge = Stop::at_edge(self.document.history());
         let end = list.rows[at].end.unwrap_or_else(|| {
-            let document = &self.run.document;
+            let document = self.document;
             let history = document.history();
             let rests_at = if history.is_at_edge() {
                 Some(document.time())
@@ -252,10 +250,9 @@ impl Outline<'_> {
             let latest = history.edge_world().next_event_at().unwrap_or(SimTime(u64::MAX));
             Stop { at: rests_at.unwrap_or(edge.at).clamp(edge.at, latest.max(edge.at)), ..edge }
         });
-        let here =
-            Stop { at: self.run.document.time(), cursor: self.run.document.history().cursor() };
+        let here = Stop { at: self.document.time(), cursor: self.document.history().cursor() };
         match list.lock {
-            Some(Lock::Scene | Lock::Traffic) if self.run.cues().has_unplayed_cue() => {
+            Some(Lock::Scene | Lock::Traffic) if self.editing().cues().has_unplayed_cue() => {
                 (at < list.begun).then(|| end.min(here))
             }
             _ => Some(end),
@@ -263,6 +260,6 @@ impl Outline<'_> {
     }
 
     pub(super) fn is_at_row(&self, id: StepId) -> bool {
-        self.end_of_row(id).is_some_and(|end| end.cursor == self.run.document.history().cursor())
+        self.end_of_row(id).is_some_and(|end| end.cursor == self.document.history().cursor())
     }
 }

@@ -101,13 +101,13 @@ impl StoryEditor<'_> {
             _ => None,
         };
         let header = match (msg, edit) {
-            _ if !self.run.can_edit() => None,
+            _ if !self.editing().can_edit() => None,
             (_, Some(edit)) => {
-                let Some(Some(header)) = self.outbox.accept(edit.apply(self.run.document.header()))
+                let Some(Some(header)) = self.outbox.accept(edit.apply(self.document.header()))
                 else {
                     return Some(false);
                 };
-                if edit.ends_sloppy(self.run.document.history().beginning()) {
+                if edit.ends_sloppy(self.document.history().beginning()) {
                     self.outbox.notices.show_about(
                         Topic::Sloppy,
                         Tone::Information,
@@ -117,42 +117,41 @@ impl StoryEditor<'_> {
                 Some(Rc::new(header))
             }
             // Without steps, a system brings its own ring.
-            (Msg::File(FileMsg::ChoosePreset(preset)), None) if self.run.document.has_steps() => {
-                self.run.document.on_system(preset, &self.run.selection.key)
+            (Msg::File(FileMsg::ChoosePreset(preset)), None) if self.document.has_steps() => {
+                self.document.on_system(preset, &self.selection.key)
             }
             _ => None,
         };
         // The steps may name racks, regions or their distance.
         let has_places = |header: &Header| header.setup.data_centers.is_some();
-        let header =
-            header.filter(|it| has_places(it) == has_places(self.run.document.header()))?;
-        let Some(original) = self.run.original() else { return Some(false) };
+        let header = header.filter(|it| has_places(it) == has_places(self.document.header()))?;
+        let Some(original) = self.editing().original() else { return Some(false) };
         let revised = original.with_setup(original.story().clone(), header);
         Some(self.reviser().replay_story(&original, revised).is_some())
     }
 
     pub(super) fn apply_from_now(&mut self) -> Option<()> {
-        let command = self.run.edit_to_undo()?.summary.from_now.clone()?;
+        let command = self.editing().edit_to_undo()?.summary.from_now.clone()?;
         if !self.reviser().undo() {
             return None;
         }
         self.outbox.notices.withdraw(Topic::Branches);
-        self.run.document.seek_to_edge();
+        self.playhead().seek_to_edge();
         if self.commander().act(command) { Some(()) } else { None }
     }
 
     pub(super) fn set_fast_clock(&mut self, fast: Option<u16>) -> Option<()> {
-        let world = Rc::clone(self.run.document.history().edge_world());
+        let world = Rc::clone(self.document.history().edge_world());
         // The client's first put must beat everyone's last.
         let lead_us = saturate::<i64>((2 * world.now().as_us() + 1).next_multiple_of(LEAD_US));
         let offset_us = |client: ClientId| if fast == Some(client.0) { lead_us } else { 0 };
         let clients = world.clients().iter().map(|it| it.id);
-        if !self.run.can_edit() {
+        if !self.editing().can_edit() {
             let changed = clients
                 .filter(|it| self.commander().try_command(skew(End::Client(it.0), offset_us(*it))));
             return (changed.count() > 0).then_some(());
         }
-        let original = self.run.original()?;
+        let original = self.editing().original()?;
         let mut story = original.story().clone();
         clients.for_each(|it| story.set_clock(original.run.history.beginning(), it, offset_us(it)));
         let name = fast.map(|it| &**world.names().endpoint(Endpoint::Client(ClientId(it))));

@@ -39,18 +39,18 @@ fn coordinator_switch(preset: &str, policy: &Policy) -> Option<(Knob, bool, Knob
 
 impl Outline<'_> {
     pub(crate) fn setup_panel(&self) -> Rc<SetupPanel> {
-        let (run, lock) = (self.run.document.history(), self.run.lock());
+        let (run, lock) = (self.document.history(), self.editing().lock());
         let world = if lock.is_some() { run.world() } else { run.beginning() };
         let made_at =
             (run.current(), if lock.is_some() { run.done() } else { run.commands() }.len(), lock);
-        let mut known = self.run.steps.setup.borrow_mut();
+        let mut known = self.steps.setup.borrow_mut();
         known.take_if(|it| {
             it.made_at != made_at
-                || !Rc::ptr_eq(&it.header, self.run.document.header())
+                || !Rc::ptr_eq(&it.header, self.document.header())
                 || !Rc::ptr_eq(&it.cluster, world.cluster())
         });
         let known = known.get_or_insert_with(|| KnownSetup {
-            header: Rc::clone(self.run.document.header()),
+            header: Rc::clone(self.document.header()),
             cluster: Rc::clone(world.cluster()),
             made_at,
             panel: Rc::new(self.describe_setup(world)),
@@ -60,9 +60,9 @@ impl Outline<'_> {
 
     fn describe_setup(&self, world: &World) -> SetupPanel {
         let (Header { preset, setup, .. }, policy) =
-            (&**self.run.document.header(), &world.cluster().policy);
-        let (lock, has_levels) = (self.run.lock(), self.run.document.has_levels());
-        let latest = if lock.is_some() { world } else { self.run.document.history().edge_world() };
+            (&**self.document.header(), &world.cluster().policy);
+        let (lock, has_levels) = (self.editing().lock(), self.document.has_levels());
+        let latest = if lock.is_some() { world } else { self.document.history().edge_world() };
         let fast = latest.clients().iter().map(|it| it.skew_us > 0);
         let has_timestamps = Resolution::of_policy(policy) == Resolution::Timestamp;
         let mut system = projection::system(preset, policy, setup);
@@ -74,7 +74,7 @@ impl Outline<'_> {
                 .filter_map(|knob| switch(*knob, preset, policy))
                 .chain(coordinator_switch(preset, policy))
                 .collect(),
-            nodes: [-1, 1].map(|change| self.run.document.header().resized(change)),
+            nodes: [-1, 1].map(|change| self.document.header().resized(change)),
             quorum: Rc::new(projection::quorum_panel(world)),
             network: Rc::new(projection::network_panel(world, Rc::default())),
             has_levels,
@@ -87,7 +87,7 @@ impl Outline<'_> {
             },
             no_fast_clock: words::no_fast_clock(latest),
             lock,
-            has_steps: self.run.document.has_steps(),
+            has_steps: self.document.has_steps(),
         }
     }
 }

@@ -50,17 +50,19 @@ impl Original {
 impl Commander<'_> {
     /// Replaces all current network partitions with `partition`. Returns true if the run changed.
     pub(in crate::app) fn replace_partitions(&mut self, partition: Command) -> bool {
-        if self.run.document.world().faults().cuts.is_empty() || self.run.mode.is_lesson() {
+        if self.document.world().faults().cuts.is_empty() || self.mode.is_lesson() {
             return self.act(partition);
         }
-        if !self.run.adds_steps() {
+        if !self.editing().adds_steps() {
             return self.act(Command::Heal) && self.act(partition);
         }
-        match (self.run.document.unused_split(), partition) {
-            (Some(id), Command::Partition(sides)) => self.run.original().and_then(|original| {
-                let revised = original.with_sides(id, Revision::Sides(sides))?;
-                self.reviser().replay_story(&original, revised)
-            }),
+        match (self.document.unused_split(), partition) {
+            (Some(id), Command::Partition(sides)) => {
+                self.editing().original().and_then(|original| {
+                    let revised = original.with_sides(id, Revision::Sides(sides))?;
+                    self.reviser().replay_story(&original, revised)
+                })
+            }
             (_, partition) => self.reviser().insert_step(&partition, Place::AfterHeal),
         }
         .is_some()

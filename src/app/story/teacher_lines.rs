@@ -4,9 +4,8 @@ use super::{Description, Original, Outline, StoryEditor};
 use crate::app::outbox::Refusal;
 use crate::app::state::steps::LineRow;
 use crate::limits::TEACHER_LINES_MAX;
-use crate::question::Solver;
 use crate::scenario::{LineLabel, TeacherLine};
-use crate::sim::story::{Direction, PlayedStory, RecordedStep, Stop, Story};
+use crate::sim::story::{Direction, RecordedStep, Stop, Story};
 use crate::text::page::{setup as words, story_text};
 use crate::text::question;
 use std::ops::Range;
@@ -136,15 +135,15 @@ pub(super) fn step_past_lines(
 impl Outline<'_> {
     /// Lists the rows of the teacher's lines. A lecture lists none that could give its ending away, and no speaker note.
     pub(super) fn line_rows(&self) -> Vec<Rc<LineRow>> {
-        let (run, lines) = (self.run.document.history(), self.run.document.header().lines());
-        if lines.is_empty() || self.run.lock().is_some() {
+        let (run, lines) = (self.document.history(), self.document.header().lines());
+        if lines.is_empty() || self.editing().lock().is_some() {
             return Vec::new();
         }
-        let review = self.run.solved(|it| it.review(lines));
+        let review = self.document.solved(&self.caches.scene, |it| it.review(lines));
         // An answer isn't wrong just because its request is still under way.
         let is_over = run.edge_world().clients().iter().all(|it| it.pending.is_empty());
         let is_listed = |(_, line): &(usize, &TeacherLine)| {
-            line.label != LineLabel::Note || !self.run.mode.is_demo()
+            line.label != LineLabel::Note || !self.mode.is_demo()
         };
         let row = |(index, line): (usize, &TeacherLine)| {
             Rc::new(LineRow {
@@ -167,8 +166,8 @@ impl Outline<'_> {
 impl StoryEditor<'_> {
     /// Opens the row of the teacher's line at index `at`, and shows the moment at which the class would read it.
     pub(super) fn open_line(&mut self, at: usize) -> Option<()> {
-        let after = self.run.document.header().lines().get(at)?.after;
-        let (story, run) = (self.run.document.story(), self.run.document.history());
+        let after = self.document.header().lines().get(at)?.after;
+        let (story, run) = (self.document.story(), self.document.history());
         let next = story
             .steps
             .iter()
@@ -176,16 +175,16 @@ impl StoryEditor<'_> {
             .find_map(|it| it.command)
             .map(|it| Stop::before(&run.commands()[it]));
         match next {
-            Some(stop) => self.run.seek_to_stop(stop),
-            None => self.run.document.seek_to_edge(),
+            Some(stop) => self.playhead().stop_at(stop),
+            None => self.playhead().seek_to_edge(),
         }
-        self.run.playback.hold();
-        (self.run.steps.open, self.run.steps.open_line) = (None, Some(at));
+        self.playback.hold();
+        (self.steps.open, self.steps.open_line) = (None, Some(at));
         Some(())
     }
 
     pub(super) fn edit_line(&mut self, at: usize, edit: LineEdit) -> Option<()> {
-        let original = self.run.original()?;
+        let original = self.editing().original()?;
         let mut lines = original.header.lines().to_vec();
         let line = lines.get(at)?.clone();
         let (action, open) = match edit {

@@ -28,13 +28,24 @@ pub(crate) enum TextMsg {
 }
 
 impl Outline<'_> {
+    /// Returns why the **Text** panel is read-only, if it is. A story that the user typed stays editable even if it's too
+    /// long, so that they can shorten it.
+    pub(super) fn text_lock(&self) -> Option<Lock> {
+        let is_typed = self
+            .steps
+            .text
+            .as_ref()
+            .is_some_and(|it| it.edition == Some(self.document.history().root()));
+        self.editing().lock().filter(|it| !(is_typed && *it == Lock::TooLong))
+    }
+
     pub(crate) fn text_panel(&self) -> Option<TextPanel> {
-        self.run.steps.text.as_ref().map(|it| it.panel(self.run.text_lock()))
+        self.steps.text.as_ref().map(|it| it.panel(self.text_lock()))
     }
 
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn shows_text(&self) -> bool {
-        self.run.steps.text.is_some()
+        self.steps.text.is_some()
     }
 }
 
@@ -45,59 +56,58 @@ impl StoryEditor<'_> {
         match msg {
             TextMsg::Open => {
                 self.show_text();
-                return self.run.steps.text.as_ref().is_some_and(|it| it.is_mended)
+                return self.steps.text.as_ref().is_some_and(|it| it.is_mended)
                     && self.replay_text();
             }
             TextMsg::Close => {
                 let has_changed = self.replay_text();
-                self.run.steps.text = None;
+                self.steps.text = None;
                 return has_changed;
             }
             TextMsg::Recall(text) => {
-                self.run.apply(Edit::SetText(load::story(&text).typed_text()), self.outbox);
+                self.document.edit(Edit::SetText(load::story(&text).typed_text()), self.outbox);
                 self.show_text();
                 return true;
             }
             TextMsg::Type(text) => self.type_text(text),
             TextMsg::Pause => return self.replay_text(),
             TextMsg::TypeSteps(text) => _ = self.type_steps(text),
-            TextMsg::ClearSteps => self.run.steps.typed = TypedSteps::default(),
+            TextMsg::ClearSteps => self.steps.typed = TypedSteps::default(),
             TextMsg::AddSteps => return self.add_typed_steps().is_some(),
         }
         false
     }
 
     pub(in crate::app) fn type_text(&mut self, text: Rc<str>) {
-        if self.run.text_lock().is_none()
-            && let Some(own) = &mut self.run.steps.text
+        if self.outline().text_lock().is_none()
+            && let Some(own) = &mut self.steps.text
         {
             own.text = text;
         }
     }
 
     fn show_text(&mut self) {
-        if self.run.steps.text.is_none() {
+        if self.steps.text.is_none() {
             self.write_text();
         }
-        self.run.panel = Panel::Home;
+        *self.panel = Panel::Home;
         // The ring shows only the last moment.
-        if self.run.selection.view == StageView::Ring && self.run.lock().is_none() {
-            self.run.show_view(StageView::Sequence);
+        if self.selection.view == StageView::Ring && self.editing().lock().is_none() {
+            self.panel.show_view(StageView::Sequence, self.selection);
         }
     }
 
     /// Fills the panel with the run's text.
     #[inline(never)]
     fn write_text(&mut self) {
-        let (run, lock) = (self.run.document.history(), self.run.lock());
+        let (run, lock) = (self.document.history(), self.editing().lock());
         let story = match lock {
             Some(Lock::Traffic | Lock::ManualDelivery) => {
-                Rc::new(self.run.document.header().scenario().story_of(run))
+                Rc::new(self.document.header().scenario().story_of(run))
             }
-            _ => self.run.document.story(),
+            _ => self.document.story(),
         };
-        self.run.steps.text =
-            Some(Box::new(StoryText::of(self.run.document.header(), run, &story, lock)));
+        self.steps.text = Some(Box::new(StoryText::of(self.document.header(), run, &story, lock)));
     }
 
     /// Reports the `remarks` on a story from a link or a file. If a line has an error, it shows the text in the **Text**
@@ -105,7 +115,7 @@ impl StoryEditor<'_> {
     pub(in crate::app) fn show_remarks(&mut self, remarks: &[Problem], presents: bool) {
         let error = remarks.iter().find(|it| it.kind() == ProblemKind::Error);
         let shows_text =
-            error.is_some() && !presents && !self.run.selection.is_figure && !self.run.is_opening();
+            error.is_some() && !presents && !self.selection.is_figure && !self.opening.is_some();
         if shows_text {
             self.show_text();
         } else if let Some(first) = error.or(remarks.first()) {
@@ -116,23 +126,22 @@ impl StoryEditor<'_> {
 
     /// Updates the open text panel to match the run, unless the change came from typing there.
     pub(in crate::app) fn follow_text(&mut self) {
-        let own = self.run.steps.text.as_ref();
-        if own.is_some_and(|it| {
-            !it.stamp.is_current(self.run.document.header(), self.run.document.history())
-        }) {
+        let own = self.steps.text.as_ref();
+        if own
+            .is_some_and(|it| !it.stamp.is_current(self.document.header(), self.document.history()))
+        {
             self.write_text();
         }
     }
 
     /// Keeps the typed text, and plays the story up to its first invalid line. Returns false if nothing was typed.
     fn replay_text(&mut self) -> bool {
-        let Some(mut own) = self.run.steps.text.take_if(|it| it.text != it.read || it.is_mended)
-        else {
+        let Some(mut own) = self.steps.text.take_if(|it| it.text != it.read || it.is_mended) else {
             return false;
         };
         let old_view = own.reading.scenario.view();
         let change = own.pause();
-        let has_edition = own.edition == Some(self.run.document.history().root());
+        let has_edition = own.edition == Some(self.document.history().root());
         // New words for the same steps are an edit too, so that Undo takes them back.
         if change != TextChange::Comments || !has_edition {
             let reworded = self.reworded(&own.reading, change);
@@ -145,26 +154,30 @@ impl StoryEditor<'_> {
                         self.reviser().show_edition(Edit::Replay(&original, revised.into()));
                     // Discarding the last edition may have selected another key.
                     if has_edition {
-                        self.run.use_key(own.reading.values, &own.reading.key);
+                        self.reviser().use_key(own.reading.values, &own.reading.key);
                     }
-                    shown.map(|()| self.run.solved(|it| own.note_answers(it)))
+                    shown.map(|()| {
+                        self.document.solved(&self.caches.scene, |it| own.note_answers(it))
+                    })
                 }
                 None => {
                     own.forget_results();
                     let shown = self.play_text(&mut own.reading);
-                    shown.map(|()| self.run.solved(|it| own.note_results(it)))
+                    shown.map(|()| {
+                        self.document.solved(&self.caches.scene, |it| own.note_results(it))
+                    })
                 }
             };
-            own.edition = shown.map(|()| self.run.document.history().root());
+            own.edition = shown.map(|()| self.document.history().root());
         }
         if let Some(view) = own.reading.scenario.view()
             && Some(view) != old_view
         {
-            self.run.show_view(view);
+            self.panel.show_view(view, self.selection);
         }
-        self.run.apply(Edit::SetText(own.text_to_keep()), self.outbox);
-        own.stamp = Stamp::of(self.run.document.header(), self.run.document.history());
-        self.run.steps.text = Some(own);
+        self.document.edit(Edit::SetText(own.text_to_keep()), self.outbox);
+        own.stamp = Stamp::of(self.document.header(), self.document.history());
+        self.steps.text = Some(own);
         true
     }
 
@@ -173,7 +186,7 @@ impl StoryEditor<'_> {
         if change == TextChange::Steps {
             return None;
         }
-        let original = self.run.original()?;
+        let original = self.editing().original()?;
         let description =
             Description { is_unspoken: true, ..Description::new(words::TYPING.into()) };
         let mut revised = original.revised(original.story().clone(), description);
@@ -191,9 +204,9 @@ impl StoryEditor<'_> {
 
     /// Shows the run of the setup and the steps that the user typed. It counts as an edit of the current run.
     pub(super) fn play_text(&mut self, reading: &mut Reading) -> Option<()> {
-        self.run.steps.open = None;
+        self.steps.open = None;
         self.reviser().show_edition(Edit::PlayText(reading))?;
-        self.run.use_key(reading.values, &reading.key);
+        self.reviser().use_key(reading.values, &reading.key);
         Some(())
     }
 }

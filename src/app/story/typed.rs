@@ -16,27 +16,27 @@ use std::rc::Rc;
 
 impl<'a> Outline<'a> {
     pub(crate) fn typed_steps(&self) -> &'a TypedSteps {
-        &self.run.steps.typed
+        &self.steps.typed
     }
 
     /// Returns true if the typed text can replace both the run's setup and its steps. The text must have its own setup, and
     /// the run must have no steps yet.
     fn is_whole_story(&self, text: &str) -> bool {
-        !self.run.document.has_steps() && notation::has_setup(text)
+        !self.document.has_steps() && notation::has_setup(text)
     }
 
     fn read_steps(&self, text: &str) -> Reading {
         if self.is_whole_story(text) {
             return notation::read(text);
         }
-        let (story, run) = (self.run.document.story(), self.run.document.history());
+        let (story, run) = (self.document.story(), self.document.history());
         let sequel = Sequel {
-            scenario: self.run.document.header().scenario(),
+            scenario: self.document.header().scenario(),
             world: run.world(),
-            earlier: &story.story.steps()[..self.run.steps_before_playhead(&story)],
+            earlier: &story.story.steps()[..self.steps.before_playhead(self.document, &story)],
             next_id: story.story.next_id(),
-            key: &self.run.selection.key,
-            values: self.run.values(),
+            key: &self.selection.key,
+            values: self.editor.kind_of(self.document.history(), &self.selection.key),
             is_unwritten: !run.commands().iter().any(|it| it.command.takes_op()),
         };
         notation::read_sequel(text, &sequel)
@@ -46,11 +46,11 @@ impl<'a> Outline<'a> {
 impl StoryEditor<'_> {
     pub(super) fn type_steps(&mut self, text: Rc<str>) -> Reading {
         // The next line follows all that was added before.
-        self.run.finish_step();
-        let reading = self.run.outline().read_steps(&text);
+        self.playhead().finish_step();
+        let reading = self.outline().read_steps(&text);
         let has_other_key =
             |it: &RecordedStep| it.command.request().is_some_and(|it| it.key != reading.key);
-        let setup = if self.run.outline().is_whole_story(&text) {
+        let setup = if self.outline().is_whole_story(&text) {
             Some(words::NEW_SETUP.to_owned())
         } else {
             None
@@ -72,24 +72,24 @@ impl StoryEditor<'_> {
             typed.error = Some(words::sentence(&question::unknown_form(&unknown.text)));
             typed.rows.clear();
         }
-        self.run.steps.typed = TypedSteps { is_nearly_read, ..typed };
+        self.steps.typed = TypedSteps { is_nearly_read, ..typed };
         reading
     }
 
     pub(super) fn add_typed_steps(&mut self) -> Option<()> {
-        let text = Rc::clone(&self.run.steps.typed.text);
+        let text = Rc::clone(&self.steps.typed.text);
         let mut reading = self.type_steps(Rc::clone(&text));
-        self.run.steps.typed.is_refused = self.run.steps.typed.rows.is_empty();
-        if self.run.steps.typed.rows.is_empty() {
+        self.steps.typed.is_refused = self.steps.typed.rows.is_empty();
+        if self.steps.typed.rows.is_empty() {
             return None;
         }
-        let rows = self.run.steps.typed.rows.clone();
-        let has_new_client = reading.scenario.setup().names.clients.len()
-            > self.run.document.world().clients().len();
-        match (reading.story.steps(), self.run.lock()) {
+        let rows = self.steps.typed.rows.clone();
+        let has_new_client =
+            reading.scenario.setup().names.clients.len() > self.document.world().clients().len();
+        match (reading.story.steps(), self.editing().lock()) {
             ([only], _)
                 if reading.teacher_lines.is_empty()
-                    && !self.run.adds_steps()
+                    && !self.editing().adds_steps()
                     && !has_new_client
                     && only.target().is_none() =>
             {
@@ -99,15 +99,17 @@ impl StoryEditor<'_> {
                 self.outbox.notify(Tone::Warning, steps::lock(lock));
                 return None;
             }
-            _ if self.run.outline().is_whole_story(&text) => {
+            _ if self.outline().is_whole_story(&text) => {
                 self.play_text(&mut reading)?;
-                let typed = self.run.solved(|it| TypedText::of_played(&text, &reading, it));
-                self.run.apply(Edit::SetText(typed), self.outbox);
+                let typed = self
+                    .document
+                    .solved(&self.caches.scene, |it| TypedText::of_played(&text, &reading, it));
+                self.document.edit(Edit::SetText(typed), self.outbox);
             }
             ([], _) => self.insert_lines(&reading, &rows.join("; "))?,
             _ => self.insert_typed(&reading, rows.join("; "))?,
         }
-        self.run.steps.typed = TypedSteps { added: rows, ..TypedSteps::default() };
+        self.steps.typed = TypedSteps { added: rows, ..TypedSteps::default() };
         Some(())
     }
 
@@ -117,8 +119,8 @@ impl StoryEditor<'_> {
         if let (Command::Invoke(put), Some(change)) = (&mut command, step.cart_change()) {
             change.apply(
                 put,
-                self.run.cache.get_mut().ledger(self.run.document.history()),
-                self.run.document.world(),
+                self.caches.scene.get_mut().ledger(self.document.history()),
+                self.document.world(),
             );
         }
         if self.commander().act(command) { Some(()) } else { None }
@@ -126,26 +128,28 @@ impl StoryEditor<'_> {
 
     /// Adds typed lines of the teacher's that come without a step. They go below the lines at the playhead.
     fn insert_lines(&mut self, reading: &Reading, name: &str) -> Option<()> {
-        let original = self.run.original()?;
+        let original = self.editing().original()?;
         let at = self
-            .run
-            .open_line_place()
-            .unwrap_or_else(|| self.run.steps_before_playhead(&original.run.played));
+            .steps
+            .open_line_place(self.document)
+            .unwrap_or_else(|| self.steps.before_playhead(self.document, &original.run.played));
         let lines = with_typed_lines(original.header.lines(), at, reading, true);
         let last = lines.iter().rposition(|it| it.after == at);
         self.replace_lines(&original, lines, words::addition(name), last)
     }
 
     fn insert_typed(&mut self, reading: &Reading, name: String) -> Option<()> {
-        let (original, new) = (self.run.original()?, reading.story.steps());
-        let (mut story, at) =
-            (original.story().clone(), self.run.steps_before_playhead(&original.run.played));
+        let (original, new) = (self.editing().original()?, reading.story.steps());
+        let (mut story, at) = (
+            original.story().clone(),
+            self.steps.before_playhead(self.document, &original.run.played),
+        );
         let mut description = Description::new(words::addition(&name));
         description.is_unspoken = at == story.steps().len();
         if let Some((_, first)) = reading.teacher_lines.first() {
             let is_below = description.is_unspoken
                 || first.after == 0
-                || self.run.open_line_place() == Some(at);
+                || self.steps.open_line_place(self.document) == Some(at);
             let lines = with_typed_lines(original.header.lines(), at, reading, is_below);
             self.check_line_count(&lines)?;
             description.lines = Some(lines);
@@ -158,21 +162,26 @@ impl StoryEditor<'_> {
             .filter(|_| new[0].start == Start::Midway)
             .and_then(|it| it.request);
         description.shown = request.or(ids.first().copied());
-        let mut header = self.run.document.header().with(reading.scenario.clone());
+        let mut header = self.document.header().with(reading.scenario.clone());
         header.setup.names.actors.clone_from(&reading.story.setup.names.actors);
-        let old_header = self.run.document.header();
+        let old_header = self.document.header();
         header.first_system =
             if header.setup == old_header.setup { old_header.first_system.clone() } else { None };
-        self.run.steps.open = None;
+        self.steps.open = None;
         self.reviser()
             .replay_story(&original, Revised { story, header: Rc::new(header), description })?;
         let key =
             new.iter().rev().find_map(|it| it.command.request()).map_or(&reading.key, |it| &it.key);
-        if (reading.values, key) != (self.run.values(), &self.run.selection.key) {
-            self.run.use_key(reading.values, key);
+        if (reading.values, key)
+            != (
+                self.editor.kind_of(self.document.history(), &self.selection.key),
+                &self.selection.key,
+            )
+        {
+            self.reviser().use_key(reading.values, key);
         }
-        let story = self.run.document.story();
-        let reasons = notation::skip_reasons(self.run.document.history(), &story);
+        let story = self.document.story();
+        let reasons = notation::skip_reasons(self.document.history(), &story);
         if let Some(reason) = reasons.into_iter().skip(at).take(new.len()).flatten().next() {
             self.outbox.notify(Tone::Warning, words::step_skipped(&reason));
         }
@@ -181,7 +190,7 @@ impl StoryEditor<'_> {
             .skip(at + new.len())
             .filter(|it| it.0.target().is_none())
             .find_map(|it| it.1.command);
-        self.run.play_until_command(next);
+        self.playhead().play_until_command(next);
         Some(())
     }
 }

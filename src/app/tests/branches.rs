@@ -50,7 +50,7 @@ impl BranchLog {
 fn branch_logs(model: &mut Model) -> Vec<BranchLog> {
     let all: Vec<BranchId> = model.history().branches().map(|branch| branch.id).collect();
     let branch_log = |branch: BranchId| {
-        model.run.apply(Edit::SwitchBranch(branch), &mut model.outbox);
+        model.run.document.edit(Edit::SwitchBranch(branch), &mut model.outbox);
         BranchLog::of(model)
     };
     all.into_iter().map(branch_log).collect()
@@ -82,7 +82,7 @@ proptest! {
         for msg in all {
             update(&mut model, msg);
         }
-        model.run.document.seek_to_edge();
+        model.run.playhead().seek_to_edge();
         update(&mut model, TimeMsg::Pause);
         let mut states = Vec::new();
         for _ in 0..times {

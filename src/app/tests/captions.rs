@@ -172,7 +172,7 @@ fn announcements_name_as_many_nodes_as_the_engine_counted() {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(text));
         let trace = model.history().whole_trace();
-        let mut cache = model.run.cache.borrow_mut();
+        let mut cache = model.run.caches.scene.borrow_mut();
         let index = cache.index(model.history());
         for request in index.ledger.iter() {
             let Some(end) = request.completed_event else { continue };

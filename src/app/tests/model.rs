@@ -22,7 +22,9 @@ impl Model {
 
     /// Replaces the document with `history`, a run of the same setup.
     pub(super) fn load(&mut self, history: History) {
-        self.run.load_history(Rc::clone(self.header()), history, self.time());
+        let (header, time) = (Rc::clone(self.header()), self.time());
+        self.player().load_history(header, history, time);
+        self.run.refresh();
     }
 
     /// Gives the stage this size, as the page does when its window changes.

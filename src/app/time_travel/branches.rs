@@ -20,8 +20,8 @@ pub fn branch_panel(run: &OpenRun, has_replaced_run: bool) -> BranchPanel {
         last_at: branch.last_at,
         is_shown: branch.id == shown,
     };
-    let last = run.command_to_undo();
-    let undo = match run.edit_to_undo() {
+    let last = run.editing().command_to_undo();
+    let undo = match run.editing().edit_to_undo() {
         Some(edit) => Some(Rc::clone(&edit.summary.name)),
         None if has_replaced_run => Some(log::new_run().into()),
         None => last.map(|last| command_name(run.document.history(), last).into()),
@@ -47,38 +47,36 @@ impl Reviser<'_> {
 
     /// Undoes the last edit or command, and pauses there. Returns true on success.
     pub(in crate::app) fn undo(&mut self) -> bool {
-        let is_edit = self.run.edit_to_undo().is_some();
-        if !is_edit && self.run.command_to_undo().is_none() {
+        let is_edit = self.editing().edit_to_undo().is_some();
+        if !is_edit && self.editing().command_to_undo().is_none() {
             self.outbox.notify(Tone::Information, log::nothing_to_undo());
             return false;
         }
         if !is_edit
-            && self.run.adds_steps()
-            && self.run.document.history().done().len()
-                < self.run.document.history().commands().len()
+            && self.editing().adds_steps()
+            && self.document.history().done().len() < self.document.history().commands().len()
         {
-            self.run.document.seek_to_edge();
+            self.playhead().seek_to_edge();
         }
         if !self.travel(if is_edit { Edit::UndoReplay } else { Edit::UndoStep }) {
             return false;
         }
         // A lesson has no list of branches.
-        if let Some(Undone { to, action }) = self.run.document.to_redo()
-            && (is_edit || !self.run.mode.is_lesson())
+        if let Some(Undone { to, action }) = self.document.to_redo()
+            && (is_edit || !self.mode.is_lesson())
         {
-            let with =
-                self.run.document.history().name_of(to.position.branch()).unwrap_or_default();
+            let with = self.document.history().name_of(to.position.branch()).unwrap_or_default();
             self.outbox.notify_of_branch(if is_edit {
                 page::change::undone(action)
             } else {
-                log::undone(action, &page::time(self.run.document.time()), &with)
+                log::undone(action, &page::time(self.document.time()), &with)
             });
         }
         true
     }
 
     fn redo(&mut self) -> bool {
-        let Some(action) = self.run.document.to_redo().map(|it| Rc::clone(&it.action)) else {
+        let Some(action) = self.document.to_redo().map(|it| Rc::clone(&it.action)) else {
             self.outbox.notify(Tone::Information, log::nothing_to_redo());
             return false;
         };
@@ -93,15 +91,15 @@ impl Reviser<'_> {
     fn switch_branch(&mut self, branch: BranchId) -> bool {
         let has_switched = self.leave_branch(Edit::SwitchBranch(branch));
         if has_switched {
-            self.outbox.notify_of_branch(log::switched(self.run.document.history().branch_name()));
+            self.outbox.notify_of_branch(log::switched(self.document.history().branch_name()));
         }
         has_switched
     }
 
     /// Renames a branch. Returns false if it doesn't exist, or the name is invalid or unchanged.
     fn rename_branch(&mut self, branch: BranchId, name: &str) -> bool {
-        let is_renamed = self.run.apply(Edit::RenameBranch(branch, name), self.outbox);
-        if is_renamed && let Some(name) = self.run.document.history().name_of(branch) {
+        let is_renamed = self.document.edit(Edit::RenameBranch(branch, name), self.outbox);
+        if is_renamed && let Some(name) = self.document.history().name_of(branch) {
             self.outbox.notify_of_branch(log::renamed(&name));
         }
         is_renamed
@@ -109,15 +107,15 @@ impl Reviser<'_> {
 
     /// Deletes a branch. Returns false if it doesn't exist or is the only one.
     fn delete_branch(&mut self, branch: BranchId) -> bool {
-        let Some(name) = self.run.document.history().name_of(branch) else { return false };
+        let Some(name) = self.document.history().name_of(branch) else { return false };
         let edit = Edit::DeleteBranch(branch);
-        let is_shown = self.run.document.history().current() == branch;
+        let is_shown = self.document.history().current() == branch;
         let is_deleted =
-            if is_shown { self.leave_branch(edit) } else { self.run.apply(edit, self.outbox) };
+            if is_shown { self.leave_branch(edit) } else { self.document.edit(edit, self.outbox) };
         if is_deleted {
             self.outbox.notify_of_branch(log::branch_deleted(
                 &name,
-                self.run.document.history().branch_name(),
+                self.document.history().branch_name(),
             ));
         }
         is_deleted
@@ -126,7 +124,7 @@ impl Reviser<'_> {
     fn leave_branch(&mut self, edit: Edit<'_>) -> bool {
         let has_left = self.travel(edit);
         if has_left {
-            self.run.selection.message = None;
+            self.selection.message = None;
         }
         has_left
     }

@@ -1,6 +1,7 @@
 //! Applies commands at the playhead, and plays on so that the user sees their result.
 
 use crate::app::document::Edit;
+use crate::app::lectures::progress::Cues;
 use crate::app::state::notices::Topic;
 use crate::app::time_travel::play::RunPlayer;
 use crate::app::{Playback, Tone};
@@ -17,19 +18,18 @@ impl RunPlayer<'_> {
         }
         // Stay paused if the user paused mid-request. Resume if the run was idle, waiting for held messages
         // or stopped by a script.
-        let is_quiet = self.run.document.world().is_quiet()
-            || self.run.motion().awaits_delivery()
-            || self.run.playback.is_holding();
-        let stays_paused =
-            self.run.playback.is_paused() && !is_quiet && !self.is_stopped_by_script();
-        if !self.run.apply(Edit::Act(commands), self.outbox) {
+        let is_quiet = self.document.world().is_quiet()
+            || self.motion().awaits_delivery()
+            || self.playback.is_holding();
+        let stays_paused = self.playback.is_paused() && !is_quiet && !self.is_stopped_by_script();
+        if !self.document.edit(Edit::Act(commands), self.outbox) {
             return false;
         }
         // That stop belongs to the future that this command has left.
-        self.run.steps.until = None;
-        self.run.mode.note_move();
+        self.playback.until = None;
+        self.mode.note_move();
         let mode = if stays_paused { Playback::Paused } else { Playback::Following };
-        self.run.playback.continue_in(mode, false);
+        self.playback.continue_in(mode, false);
         self.outbox.notices.withdraw(Topic::Time);
         self.outbox.notices.withdraw(Topic::NewRun);
         if !stays_paused {
@@ -42,31 +42,28 @@ impl RunPlayer<'_> {
     /// includes a scene with traffic, and a puzzle just after an undo.
     fn is_stopped_by_script(&self) -> bool {
         // Under traffic the run is never idle, wherever the clicker has left it.
-        let is_busy_demo = self.run.mode.is_demo() && self.run.motion().traffic_pace().is_some();
+        let is_busy_demo = self.mode.is_demo() && self.motion().traffic_pace().is_some();
         // Undo pauses, but a puzzle's next move has to play.
-        let is_after_undo = self.run.document.to_redo().is_some() && self.run.mode.is_in_puzzle();
-        self.run.selection.message.is_none()
+        let is_after_undo = self.document.to_redo().is_some() && self.mode.is_in_puzzle();
+        self.selection.message.is_none()
             && (is_busy_demo
                 || is_after_undo
-                || self.run.cues().is_at_demo_stop()
-                || self
-                    .run
-                    .mode
-                    .is_at_step_end(self.run.document.history(), self.run.document.time()))
+                || Cues::of(self.mode, self.document).is_at_demo_stop()
+                || self.mode.is_at_step_end(self.document.history(), self.document.time()))
     }
 
     /// Cancels the run that is loading. Returns false if there was none.
     pub(in crate::app) fn stop_opening(&mut self) -> bool {
         self.outbox.notices.withdraw(Topic::Loading);
-        self.run.opening.take().is_some()
+        self.opening.take().is_some()
     }
 
     /// Stops the shop's traffic when the run nears its size limit. That leaves room for the shoppers who are under way, and
     /// for a **Why?** explanation.
     pub(super) fn close_shop_if_full(&mut self) {
-        if self.run.document.is_shop_open()
-            && self.run.document.history().is_at_edge()
-            && self.run.document.history().is_nearly_full()
+        if self.document.is_shop_open()
+            && self.document.history().is_at_edge()
+            && self.document.history().is_nearly_full()
         {
             self.apply_at_playhead(vec![Command::Traffic(None)]);
             self.outbox.notify(Tone::Warning, words::RUN_IS_FULL);

@@ -2,6 +2,7 @@
 //! passes is ordinary time in the run.
 
 use super::play::JUMP_MAX;
+use crate::app::lectures::progress::Cues;
 use crate::app::state::hurry::{Goal, Hurry};
 use crate::app::state::notices::Topic;
 use crate::app::time_travel::play::RunPlayer;
@@ -20,38 +21,38 @@ impl RunPlayer<'_> {
     /// Returns true if playback may fast-forward while the cluster recovers from an outage. The workbench and most puzzles
     /// allow this once playback has reached the end of the run. A script doesn't, because it keeps its own timing.
     fn may_hurry(&self) -> bool {
-        self.run.document.history().is_at_edge()
-            && (!self.run.mode.is_lesson() || self.run.mode.waits_for_recovery())
-            && !self.run.mode.is_first_minute()
-            && !self.run.cues().has_cue_ahead()
-            && self.run.document.world().may_wait_for_recovery()
+        self.document.history().is_at_edge()
+            && (!self.mode.is_lesson() || self.mode.waits_for_recovery())
+            && !self.mode.is_first_minute()
+            && !Cues::of(self.mode, self.document).has_cue_ahead()
+            && self.document.world().may_wait_for_recovery()
     }
 
     /// Starts fast-forwarding if the cluster is recovering from an outage.
     pub(super) fn await_recovery(&mut self) {
-        if let Some(since) = self.run.document.outage_ended(self.run.document.time())
+        if let Some(since) = self.document.outage_ended(self.document.time())
             && self.may_hurry()
-            && self.run.document.world().is_recovering(since, self.run.document.time())
+            && self.document.world().is_recovering(since, self.document.time())
         {
             let limit = since + RECOVERY_MAX;
-            self.run.playback.hurry = Some(Hurry { goal: Goal::Recovery, since, limit });
+            self.playback.hurry = Some(Hurry { goal: Goal::Recovery, since, limit });
         }
     }
 
     /// Keeps playback going until the nodes' suspicions have expired. A replay of the run's steps would also wait that long
     /// before its next step.
     fn await_trust(&mut self) {
-        let world = self.run.document.world();
-        let Some(since) = self.run.document.history().done().last().map(|it| it.at) else { return };
+        let world = self.document.world();
+        let Some(since) = self.document.history().done().last().map(|it| it.at) else { return };
         let limit = since + RECOVERY_MAX;
-        if self.run.document.time() < limit
-            && world.next_lapse(self.run.document.time()).is_some()
+        if self.document.time() < limit
+            && world.next_lapse(self.document.time()).is_some()
             && world.is_quiet()
-            && !self.run.mode.is_lesson()
-            && !self.run.cues().is_scene_as_opened()
+            && !self.mode.is_lesson()
+            && !Cues::of(self.mode, self.document).is_scene_as_opened()
             && self.may_hurry()
         {
-            self.run.playback.hurry = Some(Hurry { goal: Goal::Trust, since, limit });
+            self.playback.hurry = Some(Hurry { goal: Goal::Trust, since, limit });
         }
     }
 
@@ -64,23 +65,23 @@ impl RunPlayer<'_> {
 
     /// Fast-forwards playback to the next repair. If none will come, pauses and says why.
     pub(super) fn await_repair(&mut self) {
-        let world = self.run.document.world();
-        let may_wait = self.may_hurry() && !self.run.mode.is_lesson();
+        let world = self.document.world();
+        let may_wait = self.may_hurry() && !self.mode.is_lesson();
         let coming = if may_wait { forecast(world) } else { Forecast::NoData };
         if let Forecast::Within(length) = coming {
             let goal = Goal::Repair { unread: world.trace_length() };
-            self.run.playback.hurry = Some(Hurry {
+            self.playback.hurry = Some(Hurry {
                 goal,
-                since: self.run.document.time(),
-                limit: self.run.document.time() + length,
+                since: self.document.time(),
+                limit: self.document.time() + length,
             });
             return;
         }
-        self.run.pause();
+        self.playback.pause();
         let is_unrepaired = matches!(coming, Forecast::OnlyByRead | Forecast::Never);
-        match self.run.document.switch_on(Knob::AntiEntropy) {
+        match self.document.switch_on(Knob::AntiEntropy) {
             Some(switch) if is_unrepaired => {
-                self.notify_of_time(switched_off::no_repair(self.run.document.header().preset));
+                self.notify_of_time(switched_off::no_repair(self.document.header().preset));
                 let messages = vec![switch.into(), TimeMsg::Play.into()];
                 self.outbox.notices.add_button(switched_off::SWITCH_ON, messages);
             }
@@ -91,31 +92,31 @@ impl RunPlayer<'_> {
     /// Fast-forwards by up to `length` of simulated time, and stops early if there's something to watch, such as a waiting
     /// client. Returns false if it didn't fast-forward, and playback should go on at its usual pace.
     pub(super) fn hurry_on(&mut self, length: SimDuration, steps_max: u32) -> bool {
-        if self.run.playback.hurry.is_none() || self.run.motion().has_something_to_watch() {
+        if self.playback.hurry.is_none() || self.motion().has_something_to_watch() {
             return false;
         }
-        let until = self.run.document.time() + length;
+        let until = self.document.time() + length;
         for _ in 0..steps_max {
             self.follow_hurry();
-            if self.run.playback.hurry.is_none() || self.run.motion().has_something_to_watch() {
+            if self.playback.hurry.is_none() || self.motion().has_something_to_watch() {
                 break;
             }
-            if self.run.document.time() >= until || !self.hurry_one_step(until) {
+            if self.document.time() >= until || !self.hurry_one_step(until) {
                 break;
             }
         }
-        self.run.apply_completed_reads();
+        self.apply_completed_reads();
         true
     }
 
     /// Advances to the next event or to the next moment when a suspicion expires, but not past `until`. Returns false if
     /// the run has reached its size limit.
     pub(super) fn hurry_one_step(&mut self, until: SimTime) -> bool {
-        let limit = self.run.playback.hurry.map_or(until, |hurry| hurry.limit.min(until));
-        let trial = self.run.document.world().next_trial(self.run.document.time());
+        let limit = self.playback.hurry.map_or(until, |hurry| hurry.limit.min(until));
+        let trial = self.document.world().next_trial(self.document.time());
         let stop = trial.map_or(limit, |trial| trial.min(limit));
-        if self.run.motion().next_at().is_none_or(|next| next > stop) {
-            self.run.document.rest_until(stop);
+        if self.motion().next_at().is_none_or(|next| next > stop) {
+            self.playhead().rest_until(stop);
         } else if !self.step_on() {
             self.stop();
             return false;
@@ -125,42 +126,40 @@ impl RunPlayer<'_> {
 
     /// Ends the fast-forward once it reaches its goal or its time limit, and says how much time has passed.
     pub(super) fn follow_hurry(&mut self) {
-        let Some(Hurry { goal, since, limit }) = self.run.playback.hurry else {
+        let Some(Hurry { goal, since, limit }) = self.playback.hurry else {
             return self.await_trust();
         };
-        let world = self.run.document.world();
-        let passed = self.run.document.time().since(since);
+        let world = self.document.world();
+        let passed = self.document.time().since(since);
         let text = match goal {
-            Goal::Recovery if !world.is_recovering(since, self.run.document.time()) => {
+            Goal::Recovery if !world.is_recovering(since, self.document.time()) => {
                 log::recovered_after(passed)
             }
-            Goal::Recovery if self.run.document.time() >= limit => log::not_recovered_after(passed),
+            Goal::Recovery if self.document.time() >= limit => log::not_recovered_after(passed),
             Goal::Recovery => return,
             Goal::Trust => {
-                let is_over = self.run.document.time() >= limit
-                    || world.next_lapse(self.run.document.time()).is_none();
-                self.run.playback.hurry.take_if(|_| is_over);
+                let is_over = self.document.time() >= limit
+                    || world.next_lapse(self.document.time()).is_none();
+                self.playback.hurry.take_if(|_| is_over);
                 return;
             }
-            Goal::Repair { unread } if self.run.document.has_repaired_since(unread) => {
-                self.run.playback.hold();
+            Goal::Repair { unread } if self.document.has_repaired_since(unread) => {
+                self.playback.hold();
                 log::repaired_after(passed)
             }
-            Goal::Repair { .. } if self.run.document.time() >= limit => {
-                log::not_repaired_after(passed)
-            }
+            Goal::Repair { .. } if self.document.time() >= limit => log::not_repaired_after(passed),
             Goal::Repair { .. } => {
                 let goal = Goal::Repair { unread: world.trace_length() };
-                self.run.playback.hurry = Some(Hurry { goal, since, limit });
+                self.playback.hurry = Some(Hurry { goal, since, limit });
                 return;
             }
         };
-        self.run.playback.hurry = None;
-        if self.run.document.time() >= limit {
-            self.run.playback.hold();
+        self.playback.hurry = None;
+        if self.document.time() >= limit {
+            self.playback.hold();
         }
         // A lesson's stage is small, and the notice would cover the node for the next move.
-        if !self.run.mode.is_lesson() {
+        if !self.mode.is_lesson() {
             self.outbox.notices.show_passed_time(text.into());
         }
     }

@@ -102,6 +102,17 @@ impl Motion<'_> {
             && (self.mode.is_lesson() || !self.is_deciding())
     }
 
+    pub(super) fn has_finished_step(&self) -> bool {
+        self.playback.until.is_some_and(|until| self.document.history().cursor() >= until.cursor)
+    }
+
+    /// Returns true if playback has reached the end of a demo's cue, or of a newly inserted step. Playback must stop there
+    /// explicitly, because a run with traffic never goes idle.
+    pub(in crate::app) fn has_finished_cue(&self) -> bool {
+        let until = self.mode.demo().and_then(|demo| demo.until);
+        until.is_some_and(|until| self.document.here() >= until) || self.has_finished_step()
+    }
+
     /// Returns true if further playback would show nothing new.
     pub(super) fn is_over(&self) -> bool {
         self.is_quiet() && !self.shows_loss()

@@ -25,7 +25,7 @@ impl TimelineState {
         let before = before.filter(|it| Rc::ptr_eq(&it.picture.overview, &picture.overview));
         let drawn = drawn.get_or_insert_with(|| {
             let view = run.view();
-            let mut cache = run.cache.borrow_mut();
+            let mut cache = run.caches.scene.borrow_mut();
             let drawing = OverlayDrawing {
                 index: cache.index(run.document.history()),
                 view,

@@ -2,18 +2,31 @@
 
 use super::bulk::Bulk;
 use super::hurry;
-use crate::app::open_run::OpenRun;
+use crate::app::document::Document;
+use crate::app::document::Playhead;
+use crate::app::mode::Mode;
 use crate::app::outbox::Outbox;
+use crate::app::state::caches::Caches;
+use crate::app::state::caches::Replaced;
+use crate::app::state::editor::Editor;
+use crate::app::state::header::Header;
 use crate::app::state::playback::GAP_US_MAX;
+use crate::app::state::playback::PlaybackState;
+use crate::app::state::run::Opening;
 use crate::app::state::steps::Progress;
+use crate::app::time_travel::motion::Motion;
 use crate::app::{Playback, Speed, TimeMsg, Tone};
+use crate::lesson::LessonRun;
+use crate::projection::Selection;
 use crate::scene::StageView;
 use crate::sim::history::Cursor;
+use crate::sim::history::History;
 use crate::sim::story::Stop;
 use crate::sim::trace::{TraceEvent, find};
 use crate::sim::world::RECOVERY_MAX;
 use crate::text::log;
 use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
 
 /// The speed multiplier while no messages are in flight.
 pub(in crate::app) const WAITING: u64 = 20;
@@ -35,51 +48,100 @@ pub(in crate::app) const OPENED_IN_A_BEAT: u64 = 100_000;
 
 /// Plays the open run.
 pub(in crate::app) struct RunPlayer<'a> {
-    pub run: &'a mut OpenRun,
+    pub document: &'a mut Document,
+    pub mode: &'a mut Mode,
+    pub editor: &'a mut Editor,
+    pub selection: &'a mut Selection,
+    pub playback: &'a mut PlaybackState,
+    pub opening: &'a mut Option<Box<Opening>>,
+    pub caches: &'a mut Caches,
     pub outbox: &'a mut Outbox,
 }
 
 impl RunPlayer<'_> {
+    pub(in crate::app) fn playhead(&mut self) -> Playhead<'_> {
+        Playhead { document: self.document, playback: self.playback }
+    }
+
+    pub(in crate::app) fn motion(&self) -> Motion<'_> {
+        let Self { document, mode, selection, playback, caches, .. } = self;
+        Motion { document, mode, selection, playback, cache: &caches.scene }
+    }
+
+    /// Replaces the document with the run of a script, and pauses playback.
+    pub(in crate::app) fn load_history(
+        &mut self,
+        header: Rc<Header>,
+        history: History,
+        time: SimTime,
+    ) {
+        *self.document = Document::of_script(header, history, time);
+        self.playback.reset();
+        (self.selection.message, self.selection.request) = (None, None);
+        self.clear_caches(Replaced::Document);
+    }
+
+    /// Replaces the document with a lesson's `run`, and pauses playback.
+    pub(in crate::app) fn load_run(&mut self, LessonRun { history, at, operations }: LessonRun) {
+        self.load_history(Rc::clone(self.document.header()), history, at);
+        if let Some(open) = self.mode.lesson_mut() {
+            open.operations = operations;
+        }
+    }
+
+    pub(in crate::app) fn clear_caches(&mut self, replaced: Replaced) {
+        self.caches.clear(replaced);
+        self.editor.waiting_put = None;
+        self.editor.follow(self.document.history(), self.selection);
+    }
+
+    /// Copies the results of a lesson's completed reads into the clients' drafts. Does nothing while recorded history is
+    /// being replayed.
+    pub(in crate::app) fn apply_completed_reads(&mut self) {
+        if self.playback.mode != Playback::Playing {
+            self.editor.apply_completed_reads(self.document.world());
+        }
+    }
+
     pub(in crate::app) fn move_playhead(&mut self, msg: TimeMsg) {
         match msg {
             TimeMsg::Frame(passed_us) => _ = self.frame(passed_us),
             // Stepping event by event would take about three minutes.
-            TimeMsg::Tick if self.run.mode.is_first_minute() => self.jump_to_end(),
+            TimeMsg::Tick if self.mode.is_first_minute() => self.jump_to_end(),
             TimeMsg::Tick => self.tick(),
-            TimeMsg::TogglePlay if self.run.playback.is_paused() => self.play(),
+            TimeMsg::TogglePlay if self.playback.is_paused() => self.play(),
             TimeMsg::Play | TimeMsg::Cue => self.play(),
-            TimeMsg::TogglePlay | TimeMsg::Pause => self.run.pause(),
+            TimeMsg::TogglePlay | TimeMsg::Pause => self.playback.pause(),
             TimeMsg::StepForward => self.step_forward(),
             TimeMsg::StepBack => self.step_back(),
             TimeMsg::JumpToStart => {
-                self.run.seek_to_stop(Stop { at: SimTime::ZERO, cursor: Cursor(0) })
+                self.playhead().stop_at(Stop { at: SimTime::ZERO, cursor: Cursor(0) })
             }
             TimeMsg::LetPass(length) => self.let_pass(length),
             TimeMsg::JumpToEnd => self.jump_to_end(),
-            TimeMsg::SeekTo(time) => self.run.seek_to(time),
-            TimeMsg::SeekToEvent(event) => self.run.seek_to_event(event),
-            TimeMsg::InspectEvent(event) => self.inspect_event(event),
-            TimeMsg::Faster => self.run.playback.shift_speed(1),
-            TimeMsg::Slower => self.run.playback.shift_speed(-1),
-            TimeMsg::SetSpeed(speed) => self.run.playback.set_speed(speed),
+            TimeMsg::SeekTo(time) => self.playhead().stop_at_time(time),
+            TimeMsg::SeekToEvent(event) => self.playhead().stop_at_event(event),
+            TimeMsg::InspectEvent(event) => _ = self.inspect_event(event),
+            TimeMsg::Faster => self.playback.shift_speed(1),
+            TimeMsg::Slower => self.playback.shift_speed(-1),
+            TimeMsg::SetSpeed(speed) => self.playback.set_speed(speed),
         }
     }
 
     /// Advances playback by one frame. Returns true if the picture changed.
     pub(in crate::app) fn frame(&mut self, passed_us: u64) -> bool {
-        if self.run.mode.is_between_cases() {
+        if self.mode.is_between_cases() {
             return self.rest_between_cases(passed_us);
         }
-        if self.run.playback.is_paused() {
+        if self.playback.is_paused() {
             return false;
         }
-        if let Some(until) = self.run.playback.fast_forward_end() {
+        if let Some(until) = self.playback.fast_forward_end() {
             self.wait_on(until, OPENED_IN_A_FRAME);
             return true;
         }
-        let speed =
-            if self.run.mode.is_first_minute() { FIRST_MINUTE } else { self.run.playback.speed() };
-        let mut left = self.run.playback.simulated_us(passed_us, speed);
+        let speed = if self.mode.is_first_minute() { FIRST_MINUTE } else { self.playback.speed() };
+        let mut left = self.playback.simulated_us(passed_us, speed);
         if self.skip_idle_wait(STEPS_MAX)
             || self.hurry_on(SimDuration::from_us(left * hurry::PACE), STEPS_MAX)
         {
@@ -87,138 +149,133 @@ impl RunPlayer<'_> {
         }
         // At a thousand steps a second, rounding the time left after each would make the clock slow.
         let real_until = self
-            .run
             .motion()
             .traffic_pace()
-            .map(|pace| self.run.document.time() + SimDuration::from_us(left * pace));
+            .map(|pace| self.document.time() + SimDuration::from_us(left * pace));
         for _ in 0..STEPS_MAX {
             self.follow_hurry();
             // Another cue can begin at the same instant.
-            if self.run.playback.is_paused()
-                || self.run.has_finished_cue() && !self.run.document.history().is_at_edge()
+            if self.playback.is_paused()
+                || self.motion().has_finished_cue() && !self.document.history().is_at_edge()
             {
                 break;
             }
-            if self.run.motion().is_over()
-                || self.run.has_finished_cue()
+            if self.motion().is_over()
+                || self.motion().has_finished_cue()
                 || self.pauses_for_delivery()
             {
-                self.run.playback.mode = Playback::Paused;
+                self.playback.mode = Playback::Paused;
                 break;
             }
-            let traffic_pace = self.run.motion().traffic_pace();
+            let traffic_pace = self.motion().traffic_pace();
             if traffic_pace.is_some() != real_until.is_some() {
                 // The next frame begins at the new pace.
                 break;
             }
             let pace = traffic_pace.unwrap_or_else(|| self.pace());
             let until = real_until
-                .unwrap_or_else(|| self.run.document.time() + SimDuration::from_us(left * pace));
-            let Some(next) = self.run.motion().next_at().filter(|next| *next <= until) else {
-                self.run.document.rest_until(until);
+                .unwrap_or_else(|| self.document.time() + SimDuration::from_us(left * pace));
+            let Some(next) = self.motion().next_at().filter(|next| *next <= until) else {
+                self.playhead().rest_until(until);
                 break;
             };
-            left -= next.since(self.run.document.time()).as_us().div_ceil(pace).min(left);
+            left -= next.since(self.document.time()).as_us().div_ceil(pace).min(left);
             if !self.step_on() {
                 self.stop();
                 break;
             }
         }
         self.close_shop_if_full();
-        self.run.apply_completed_reads();
+        self.apply_completed_reads();
         true
     }
 
     /// Returns the playback speed multiplier. It applies unless the shop (simulated background traffic) sets the speed.
     fn pace(&mut self) -> u64 {
-        if let Some(pace) = self.run.motion().rounds_pace() {
+        if let Some(pace) = self.motion().rounds_pace() {
             return pace;
         }
-        if let Some(search) = self.run.motion().search() {
+        if let Some(search) = self.motion().search() {
             return search.pace();
         }
-        let world = self.run.document.world();
+        let world = self.document.world();
         match Bulk::of(world) {
             Some(bulk) => bulk.pace(),
-            None if self.run.selection.view == StageView::History
-                && !self.run.motion().is_waiting() =>
-            {
+            None if self.selection.view == StageView::History && !self.motion().is_waiting() => {
                 let is_idle = world.clients().iter().all(|it| it.pending.is_empty());
                 self.lesson_pace(if is_idle { WAITING } else { UNSEEN })
             }
-            None => self.lesson_pace(if self.run.motion().is_waiting() { WAITING } else { 1 }),
+            None => self.lesson_pace(if self.motion().is_waiting() { WAITING } else { 1 }),
         }
     }
 
     /// Jumps to the next event. Playback calls this instead of `frame` when the user prefers reduced motion.
     fn tick(&mut self) {
-        if self.run.mode.is_between_cases() && !self.rest_between_cases(BEAT_US) {
+        if self.mode.is_between_cases() && !self.rest_between_cases(BEAT_US) {
             return;
         }
-        if self.run.playback.is_paused() {
+        if self.playback.is_paused() {
             return;
         }
-        if let Some(until) = self.run.playback.fast_forward_end() {
+        if let Some(until) = self.playback.fast_forward_end() {
             self.wait_on(until, OPENED_IN_A_BEAT);
             return;
         }
         if self.skip_idle_wait(JUMP_MAX) || self.hurry_on(RECOVERY_MAX, JUMP_MAX) {
             return;
         }
-        if self.run.motion().traffic_pace().is_some() || self.run.motion().rounds_pace().is_some() {
+        if self.motion().traffic_pace().is_some() || self.motion().rounds_pace().is_some() {
             // Traffic and gossip keep their pace.
             for _ in 0..BEAT_US / GAP_US_MAX {
                 self.frame(GAP_US_MAX);
             }
             return;
         }
-        let was_connecting = self.run.motion().is_connecting();
-        if self.run.motion().is_quiet() || self.pauses_for_delivery() {
-            self.run.playback.mode = Playback::Paused;
+        let was_connecting = self.motion().is_connecting();
+        if self.motion().is_quiet() || self.pauses_for_delivery() {
+            self.playback.mode = Playback::Paused;
         } else if !self.step_on() {
             self.stop();
         }
         // Failed connections share one beat, as they share one caption.
         for _ in 0..STEPS_MAX {
-            let goes_on = was_connecting
-                && !self.run.playback.is_paused()
-                && self.run.motion().is_connecting();
+            let goes_on =
+                was_connecting && !self.playback.is_paused() && self.motion().is_connecting();
             if !goes_on || !self.step_on() {
                 break;
             }
         }
         self.follow_hurry();
-        for _ in 1..Bulk::of(self.run.document.world()).map_or(0, |bulk| bulk.steps_a_beat()) {
-            let goes_on =
-                !self.run.playback.is_paused() && Bulk::of(self.run.document.world()).is_some();
+        for _ in 1..Bulk::of(self.document.world()).map_or(0, |bulk| bulk.steps_a_beat()) {
+            let goes_on = !self.playback.is_paused() && Bulk::of(self.document.world()).is_some();
             if !goes_on || !self.step_on() {
                 break;
             }
         }
-        self.run.apply_completed_reads();
+        self.apply_completed_reads();
     }
 
     fn pauses_for_delivery(&mut self) -> bool {
-        let awaits_delivery = self.run.motion().awaits_delivery();
-        self.run.playback.pauses_for_delivery(awaits_delivery)
+        let awaits_delivery = self.motion().awaits_delivery();
+        self.playback.pauses_for_delivery(awaits_delivery)
     }
 
     /// Advances to the next event. Returns false if no events are left.
     pub(in crate::app) fn step_on(&mut self) -> bool {
-        if self.run.motion().is_performing() {
+        if self.motion().is_performing() {
             let Some(next) =
-                self.run.mode.next_performed(self.run.document.history(), self.run.document.time())
+                self.mode.next_performed(self.document.history(), self.document.time())
             else {
                 return false;
             };
             self.perform_until(Some(next));
             return true;
         }
-        let first_event = self.run.document.world().trace_length();
-        let stepped = self.run.document.step();
-        if !self.run.playback.is_paused() {
-            self.run.playback.mode = self.run.document.playing_mode();
-            if self.run.mode.is_lesson() {
+        let first_event = self.document.world().trace_length();
+        let stepped = self.playhead().step();
+        if !self.playback.is_paused() {
+            self.playback.mode = self.document.playing_mode();
+            if self.mode.is_lesson() {
                 self.hold_at_reply(first_event);
             }
         }
@@ -227,48 +284,46 @@ impl RunPlayer<'_> {
 
     /// Pauses, with a warning if the run has reached its size limit.
     pub(super) fn stop(&mut self) {
-        self.run.pause();
-        if self.run.document.history().is_full() {
+        self.playback.pause();
+        if self.document.history().is_full() {
             self.outbox.notify(Tone::Warning, log::no_more_time());
         }
     }
 
     pub(in crate::app) fn play(&mut self) {
-        self.run
-            .playback
-            .continue_in(self.run.document.playing_mode(), self.run.motion().awaits_delivery());
+        self.playback.continue_in(self.document.playing_mode(), self.motion().awaits_delivery());
         self.await_recovery();
-        if self.run.motion().is_over() {
+        if self.motion().is_over() {
             self.await_repair();
         }
     }
 
     pub(in crate::app) fn step_forward(&mut self) {
-        self.run.pause();
+        self.playback.pause();
         self.step_on();
-        self.run.apply_completed_reads();
+        self.apply_completed_reads();
     }
 
     pub(in crate::app) fn step_back(&mut self) {
-        self.run.pause();
-        self.run.document.step_back();
+        self.playback.pause();
+        self.playhead().step_back();
     }
 
     pub(in crate::app) fn jump_to_end(&mut self) {
-        self.run.pause();
-        if !self.run.document.history().is_at_edge() {
-            return self.run.document.seek_to_edge();
+        self.playback.pause();
+        if !self.document.history().is_at_edge() {
+            return self.playhead().seek_to_edge();
         }
         // Stop when a lesson's script ends, even with messages in flight, so that the stage matches its text.
-        let was_performing = self.run.motion().is_performing();
+        let was_performing = self.motion().is_performing();
         self.await_recovery();
         for _ in 0..JUMP_MAX {
             self.follow_hurry();
-            let goes_on = match self.run.playback.hurry {
+            let goes_on = match self.playback.hurry {
                 Some(hurry) => self.hurry_one_step(hurry.limit),
                 None => {
-                    !self.run.motion().is_quiet()
-                        && was_performing == self.run.motion().is_performing()
+                    !self.motion().is_quiet()
+                        && was_performing == self.motion().is_performing()
                         && self.step_on()
                 }
             };
@@ -276,39 +331,37 @@ impl RunPlayer<'_> {
                 break;
             }
         }
-        self.run.pause();
-        self.run.apply_completed_reads();
+        self.playback.pause();
+        self.apply_completed_reads();
     }
 
-    /// Seeks to an event and selects its message, or the message that caused it.
-    fn inspect_event(&mut self, event: u32) {
-        self.run.seek_to_event(event);
-        let trace = self.run.document.history().whole_trace();
+    /// Seeks to an event and selects its message, or the message that caused it. Returns false if it has neither.
+    pub(in crate::app) fn inspect_event(&mut self, event: u32) -> bool {
+        self.playhead().stop_at_event(event);
+        let trace = self.document.history().whole_trace();
         let found = find(trace, event);
         let cause = found.and_then(|event| find(trace, event.cause?));
         let message = found.into_iter().chain(cause).find_map(TraceEvent::flight);
-        if let Some(message) = message.map(|flight| flight.id.0) {
-            self.run.selection.message = Some(message);
-            self.run.overlays.why = None;
-        }
+        self.selection.message = message.map(|flight| flight.id.0).or(self.selection.message);
+        message.is_some()
     }
 
     /// Stops playback at the end of an inserted step. Also updates each client's cart to match the moment on screen.
     pub(in crate::app) fn follow_story(&mut self) {
-        if self.run.playback.is_paused() {
-            self.run.steps.until = None;
-        } else if self.run.has_finished_step() {
-            self.run.finish_step();
+        if self.playback.is_paused() {
+            self.playback.until = None;
+        } else if self.motion().has_finished_step() {
+            self.playhead().finish_step();
         }
-        if self.run.has_scripted_carts() {
-            self.run.steps.followed = None;
+        if self.mode.has_scripted_carts(self.document.history()) {
+            self.editor.followed = None;
             return;
         }
-        let run = self.run.document.history();
+        let run = self.document.history();
         let progress = Progress::of(run, run.world(), run.done().len());
-        if self.run.steps.followed.replace(progress) != Some(progress) {
-            self.run.editor.follow_values(self.run.document.history());
-            self.run.follow_carts();
+        if self.editor.followed.replace(progress) != Some(progress) {
+            self.editor.follow_values(self.document.history());
+            self.editor.follow_carts(self.document.history(), self.caches);
         }
     }
 }

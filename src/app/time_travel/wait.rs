@@ -15,11 +15,11 @@ impl Commander<'_> {
         if !self.act(Command::Wait(length)) {
             return false;
         }
-        if self.run.finish_step() {
+        if self.player().playhead().finish_step() {
             return true;
         }
-        let until = self.run.document.world().now() + length;
-        self.run.playback.fast_forward(until);
+        let until = self.document.world().now() + length;
+        self.playback.fast_forward(until);
         self.player().wait_on(until, AT_ONCE);
         true
     }
@@ -29,33 +29,33 @@ impl RunPlayer<'_> {
     /// Skips the animation for the idle part of a wait or of an inserted step. Runs at most `steps_max` simulation steps,
     /// and returns true if it ran any.
     pub(super) fn skip_idle_wait(&mut self, steps_max: u32) -> bool {
-        let before = self.run.document.history().cursor();
+        let before = self.document.history().cursor();
         for _ in 0..steps_max {
-            let is_in_gap = self.run.steps.until.is_some() && !self.run.motion().shows_loss();
-            let is_idle = (is_in_gap || self.run.document.world().wait_end().is_some())
-                && !self.run.motion().has_something_to_watch();
+            let is_in_gap = self.playback.until.is_some() && !self.motion().shows_loss();
+            let is_idle = (is_in_gap || self.document.world().wait_end().is_some())
+                && !self.motion().has_something_to_watch();
             if !is_idle
-                || self.run.playback.is_paused()
-                || self.run.has_finished_cue()
+                || self.playback.is_paused()
+                || self.motion().has_finished_cue()
                 || !self.step_on()
             {
                 break;
             }
         }
-        self.run.document.history().cursor() != before
+        self.document.history().cursor() != before
     }
 
     /// Starts fast-forwarding by `length` over the next frames.
     pub(in crate::app) fn let_pass(&mut self, length: SimDuration) {
-        self.run.playback.fast_forward(self.run.document.time() + length);
+        self.playback.fast_forward(self.document.time() + length);
     }
 
     /// Advances toward `until` by at most `steps_max` steps.
     pub(in crate::app) fn wait_on(&mut self, until: SimTime, steps_max: u64) {
         for _ in 0..steps_max {
-            if self.run.motion().next_at().is_none_or(|next| next > until) {
-                self.run.document.rest_until(until);
-                self.run.pause();
+            if self.motion().next_at().is_none_or(|next| next > until) {
+                self.playhead().rest_until(until);
+                self.playback.pause();
                 break;
             }
             if !self.step_on() {
@@ -63,6 +63,6 @@ impl RunPlayer<'_> {
                 break;
             }
         }
-        self.run.apply_completed_reads();
+        self.apply_completed_reads();
     }
 }

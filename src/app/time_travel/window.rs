@@ -20,7 +20,11 @@ pub(in crate::app) struct Window<'a> {
 
 impl<'a> Window<'a> {
     pub(in crate::app) fn of(run: &'a mut OpenRun) -> Self {
-        Self { document: &run.document, selection: &mut run.selection, cache: run.cache.get_mut() }
+        Self {
+            document: &run.document,
+            selection: &mut run.selection,
+            cache: run.caches.scene.get_mut(),
+        }
     }
 
     /// `request` is the selected request, which [`WindowMove::Fit`] zooms to.

@@ -6,7 +6,7 @@ use super::branches::Branches;
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use super::seek::Seek;
-use crate::app::{LessonMsg, Playback, Playhead, Speed, TimeMsg, ViewMsg};
+use crate::app::{LessonMsg, Playback, PlayheadState, Speed, TimeMsg, ViewMsg};
 use crate::scene::{BranchPanel, FlightRole, Timeline};
 use crate::text::page::{self, labels, workbench};
 use crate::time::SimTime;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct TimelineToolsProps {
-    pub position: Playhead,
+    pub position: PlayheadState,
     pub branches: Rc<BranchPanel>,
     pub hidden: Option<FlightRole>,
     pub has_log: bool,
@@ -50,7 +50,7 @@ pub(crate) fn TimelineTools(props: &TimelineToolsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ThinTransportProps {
-    pub position: Playhead,
+    pub position: PlayheadState,
     pub picture: Rc<Timeline>,
     /// Whether the timeline is expanded.
     pub is_unfolded: bool,
@@ -73,7 +73,7 @@ pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
 }
 
 /// Renders the bar's playback controls.
-pub(crate) fn step_buttons(position: Playhead, form: BarForm) -> Html {
+pub(crate) fn step_buttons(position: PlayheadState, form: BarForm) -> Html {
     let set = if form == BarForm::Presenter { ButtonSet::Steps } else { ButtonSet::StepsAndEnd };
     some_buttons(position, set)
 }
@@ -90,11 +90,11 @@ pub(crate) fn seek(now: SimTime, picture: &Rc<Timeline>) -> Html {
     html! { <Seek now={now.min(picture.edge)} picture={picture.clone()} /> }
 }
 
-fn buttons(position: Playhead) -> Html {
+fn buttons(position: PlayheadState) -> Html {
     some_buttons(position, ButtonSet::All)
 }
 
-fn some_buttons(position: Playhead, set: ButtonSet) -> Html {
+fn some_buttons(position: PlayheadState, set: ButtonSet) -> Html {
     html! {
         <Buttons {set} is_playing={position.playback != Playback::Paused} is_quiet={position.quiet}
             is_start={position.at_start} is_over={position.at_edge && position.quiet} />

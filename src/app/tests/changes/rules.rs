@@ -182,7 +182,11 @@ fn a_get_after_a_switch_in_mid_run_reports_the_lost_update() {
 fn a_new_client_keeps_the_events_the_drafts_and_undo() {
     for mut model in [conflict(true), scripted("", "")] {
         let original = model.history().fingerprint();
-        assert!((0..9).any(|message| model.reviser().update_change(ChangeMsg::Drop(message))));
+        assert!(
+            (0..9).any(|message| model
+                .run
+                .update_change(ChangeMsg::Drop(message), &mut model.outbox))
+        );
         let state = |it: &Model| {
             (
                 it.history().fingerprint(),
@@ -209,7 +213,7 @@ fn a_new_client_keeps_the_events_the_drafts_and_undo() {
 #[test]
 fn the_most_clients_still_make_a_valid_file() {
     let mut model = Model::new();
-    while model.run().can_add_client() {
+    while model.run().editing().can_add_client() {
         update(&mut model, ChangeMsg::AddClient);
     }
     update(&mut model, ChangeMsg::AddClient);

@@ -189,7 +189,7 @@ fn await_turn(model: &mut Model, timing: Timing, previous: SimTime) {
         }
         Timing::RightAfter => {
             while is_busy(model) {
-                assert!(model.run.document.step());
+                assert!(model.run.playhead().step());
             }
             model.history().world().now()
         }
@@ -197,9 +197,9 @@ fn await_turn(model: &mut Model, timing: Timing, previous: SimTime) {
     };
     let due = due.max(model.time());
     while model.history().next_at().is_some_and(|next| next <= due) {
-        model.run.document.step();
+        model.run.playhead().step();
     }
-    model.run.document.rest_until(due);
+    model.run.playhead().rest_until(due);
     model.player().follow_story();
     model.run.refresh();
 }

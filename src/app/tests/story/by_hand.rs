@@ -188,7 +188,7 @@ fn check(preset: &str, seed: u64) -> Vec<Kind> {
         }
         reached.push(kind);
         acts = edited;
-        model.run.document.seek_to_edge();
+        model.run.playhead().seek_to_edge();
         model.player().follow_story();
         assert_eq!(replies(&model), by_hand(&model, &acts), "{place}\n{}", model.saved_run());
         let after = state(&model);
@@ -224,7 +224,7 @@ fn an_edited_story_ends_as_its_steps_do_by_hand_and_after_reopening() {
 fn printed(model: &mut Model) -> String {
     update(model, TimeMsg::JumpToEnd);
     update(model, TimeMsg::JumpToEnd);
-    let run = model.run().original().expect("a run").run.history;
+    let run = model.run().editing().original().expect("a run").run.history;
     let own = notation::print(
         model.header().scenario(),
         &run,

@@ -42,7 +42,7 @@ fn opened() -> impl Iterator<Item = (PathBuf, Model)> {
 fn a_file_lists_its_steps_as_exports_number_them() {
     for (path, mut model) in opened() {
         let before = model.saved_run();
-        model.run.document.seek_to_edge();
+        model.run.playhead().seek_to_edge();
         let numbers = Vec::from_iter(rows(&model).iter().filter_map(|it| it.number));
         assert_eq!(
             numbers.last().copied().unwrap_or(0),
@@ -78,8 +78,8 @@ fn an_unchanged_story_plays_the_same_events() {
 #[test]
 fn an_edited_file_is_saved_exactly() {
     let (mut edits, mut faults) = (0, Vec::new());
-    for (path, mut model) in
-        opened().filter(|it| it.1.run().lock().is_none() && it.1.history().commands().len() > 2)
+    for (path, mut model) in opened()
+        .filter(|it| it.1.run().editing().lock().is_none() && it.1.history().commands().len() > 2)
     {
         let changes: [&dyn Fn(&mut Model); 5] = [
             &|model| edit(model, 1, RowEdit::Move(Direction::Later)),
