@@ -3,7 +3,6 @@
 pub(super) mod client_forms;
 mod clients;
 pub(super) mod commands;
-mod conditions;
 mod effect;
 pub(super) mod faults;
 pub(super) mod keys;

@@ -3,13 +3,11 @@
 
 mod card;
 pub(super) mod catalog;
-mod detour;
 mod first_key;
 mod focus;
 mod hand_in;
 mod hold;
 mod judge;
-mod kept;
 mod light;
 mod mode;
 mod offer;
@@ -18,14 +16,9 @@ mod pad;
 mod panels;
 mod part;
 mod perform;
-mod practice;
 mod puzzle;
-mod puzzle_test;
-mod review;
-mod script;
 pub(super) mod state;
 pub(super) mod step;
-mod why;
 
 pub use catalog::Listed;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -2,7 +2,6 @@
 //! the stage swaps this one value, so an example, a scene or a lesson never mixes with the user's own run.
 
 mod editing;
-mod forms;
 mod showing;
 
 use crate::app::actions::client_forms::ClientForms;

@@ -326,8 +326,10 @@ impl Risks {
     /// Returns the user's own run, which is one of those two.
     pub fn note_shown(
         &mut self,
-        (risk, example): (Risk, &Document),
-        (before, stored_place): (Box<OpenRun>, String),
+        risk: Risk,
+        example: &Document,
+        before: Box<OpenRun>,
+        stored_place: String,
         replaced: Option<ReplacedRun>,
     ) -> Box<OpenRun> {
         let is_continued = !self.is_example(&before.document);

@@ -3,7 +3,6 @@
 pub(super) mod announcement;
 pub(super) mod branches;
 mod bulk;
-mod commands;
 mod dead_nodes;
 mod hurry;
 pub(super) mod motion;

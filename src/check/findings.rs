@@ -138,5 +138,5 @@ fn check(history: &History, world: &World, ledger: &Ledger, op: &OpRecord) -> Op
     }
     let key = world.names().key(op.key);
     let policy = &world.cluster().policy;
-    check_read(ledger, (key, policy), op, initial(history.commands(), key).as_ref())
+    check_read(ledger, key, policy, op, initial(history.commands(), key).as_ref())
 }

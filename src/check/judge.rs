@@ -62,7 +62,7 @@ pub fn try_judge(
         false => ledger.seeds(world.names().key(key.id)).collect(),
     };
     let mut values = Values::default();
-    let history = numbered_history(ledger, (&ops, &seeds), initial, &mut values)?;
+    let history = numbered_history(ledger, &ops, &seeds, initial, &mut values)?;
     let conditions = ops.iter().filter(|op| op.is_write()).filter_map(|op| {
         let expected = op.condition()?.expected();
         Some((OperationId(op.op.0), expected.and_then(|value| values.number(value))))
@@ -89,18 +89,19 @@ pub(super) fn key_history(
     initial: Option<&Value>,
 ) -> Result<KeyHistory, HistoryError> {
     let mut values = Values::default();
-    let history = numbered_history(ledger, (ops, seeds), initial, &mut values)?;
+    let history = numbered_history(ledger, ops, seeds, initial, &mut values)?;
     Ok(history.with_rows(values.rows(ops, initial)))
 }
 
 fn numbered_history(
     ledger: &Ledger,
-    (ops, seeds): (&[&OpRecord], &[Dot]),
+    ops: &[&OpRecord],
+    seeds: &[Dot],
     initial: Option<&Value>,
     values: &mut Values,
 ) -> Result<KeyHistory, HistoryError> {
     let initial = initial.and_then(|value| values.number(value));
-    let asked = ops.iter().map(|op| operation(op, (ops, seeds), values));
+    let asked = ops.iter().map(|op| operation(op, ops, seeds, values));
     let mut operations: Vec<Operation> = asked.collect();
     operations.extend(ops.iter().filter_map(|op| read_of_retry(op, values)));
     operations.extend(ops.iter().filter_map(|op| expiry(op)));
@@ -180,11 +181,7 @@ impl Values {
     }
 }
 
-fn operation(
-    op: &OpRecord,
-    (all, seeds): (&[&OpRecord], &[Dot]),
-    values: &mut Values,
-) -> Operation {
+fn operation(op: &OpRecord, all: &[&OpRecord], seeds: &[Dot], values: &mut Values) -> Operation {
     let kind = if op.is_write() {
         OperationKind::Write { value: op.value.as_ref().and_then(|value| values.number(value)) }
     } else {

@@ -152,7 +152,7 @@ pub(crate) fn missed_in_history(
     if let Some(returned) = returned(ledger, &writes_of(ledger, read.key), read) {
         return siblings::missed_write(ledger, read, &returned);
     }
-    let missed = |cell: Option<&str>| missed_in_register(ledger, (read, cell), answered, initial);
+    let missed = |cell: Option<&str>| missed_in_register(ledger, read, cell, answered, initial);
     let mut writes = ledger.iter().rev().filter(|op| op.key == read.key && op.is_write());
     match cell_names(&mut writes, initial) {
         Some(names) => names.iter().find_map(|name| missed(Some(name))),
@@ -167,7 +167,8 @@ fn text_of<'a>(value: Option<&'a Value>, cell: &str) -> Option<&'a Rc<str>> {
 /// Returns the acknowledged write that a read missed, if any. If `cell` is given, only that cell is checked.
 fn missed_in_register(
     ledger: &Ledger,
-    (read, cell): (&OpRecord, Option<&str>),
+    read: &OpRecord,
+    cell: Option<&str>,
     answered: u32,
     initial: Option<&Value>,
 ) -> Option<OpId> {

@@ -155,7 +155,7 @@ fn step(
             let number = saturate::<u16>(number);
             Act::Ask(LessonQuestion { text, script, measure, others: wrong, number })
         }
-        (None, Some(text)) => Act::You(task(scope, given, (text, hint), place)?),
+        (None, Some(text)) => Act::You(task(scope, given, text, hint, place)?),
         (None, None) => script.map_or(Act::Tell, Act::Do),
     };
     let after = given.after.as_deref();
@@ -211,7 +211,8 @@ fn wrong_answers(
 fn task(
     scope: &mut Scope<'_>,
     given: &LessonStep,
-    (text, hint): (Text, Option<Text>),
+    text: Text,
+    hint: Option<Text>,
     place: &Place<'_>,
 ) -> Option<Task> {
     let until = scope.claims(given.until.as_ref()?, &place.field("until"))?;

@@ -4,17 +4,21 @@
 mod changed_setup;
 mod head;
 mod reprint;
-mod teacher_lines;
 
 pub(super) use reprint::{TimedActions, reprint};
 
 use super::steps::is_for_story;
 use super::{Reading, read};
+use crate::notation::spoken;
 use crate::question::Solver;
+use crate::scenario::LineLabel;
+use crate::scenario::TeacherLine;
 use crate::scenario::{Scenario, action_under, format, json};
 use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
+use crate::sim::story::StepId;
+use crate::sim::story::Story;
 use crate::sim::story::{
     EVENTS_MAX, LONG_GAP, PlayedRun, PlayedStory, RecordedStep, STEPS_MAX, Start, commands_of_step,
 };
@@ -23,7 +27,6 @@ use crate::text::forms::{self, Context, Form, Line, Slot, Style};
 use crate::text::notation as words;
 use crate::time::{SimDuration, SimTime};
 use head::Detail;
-use teacher_lines::Owner;
 
 /// The most times that the printer replays its own text to check it. After that, it writes all remaining steps in full
 /// detail at once.
@@ -171,7 +174,7 @@ fn print_with_steps(
         entry.map_or(Owner::Setup, |at| Owner::Step(printer.entries[at].step.id))
     };
     let mut lines = Vec::from_iter(lines.into_iter().map(|(line, entry)| (line, owner(entry))));
-    teacher_lines::insert(&mut lines, scenario.lines(), &played.story);
+    insert_teacher_lines(&mut lines, scenario.lines(), &played.story);
     if ends_as_played {
         // The teacher's lines move the steps down, but only another end changes the run.
         if needs_end || !scenario.lines().is_empty() {
@@ -461,5 +464,26 @@ impl<'a> Printer<'a> {
             None => return false,
         }
         true
+    }
+}
+
+/// What a printed line stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Owner {
+    Setup,
+    Step(StepId),
+    /// The teacher's line with this index.
+    Teacher(usize),
+}
+
+/// Puts each of `lines` above the first printed step that follows it in `story`.
+fn insert_teacher_lines(printed: &mut Vec<(String, Owner)>, lines: &[TeacherLine], story: &Story) {
+    for (at, line) in lines.iter().enumerate() {
+        let follows = |(_, owner): &(String, Owner)| matches!(owner, Owner::Step(id) if story.index_of(*id) >= Some(line.after));
+        let indent = if line.label == LineLabel::Answer { "  " } else { "" };
+        let place = printed.iter().position(follows).unwrap_or(printed.len());
+        let text = spoken::typed(line.label, &line.text.replace(char::is_control, " "));
+        let line = TeacherLine { text, ..*line };
+        printed.insert(place, (format!("{indent}{line}"), Owner::Teacher(at)));
     }
 }

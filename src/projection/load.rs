@@ -67,7 +67,7 @@ fn during(history: &History, seconds: Range<u64>, ms: u64, is_settled: bool) -> 
     let is_over = shop.is_some_and(|shop| !shop.is_open());
     let used = world.usage().during(seconds.clone(), world.hosts().len());
     let nodes =
-        world.hosts().iter().zip(&used).map(|(host, used)| node(world, host, *used, (ms, is_over)));
+        world.hosts().iter().zip(&used).map(|(host, used)| node(world, host, *used, ms, is_over));
     let all = shop.map_or(&[][..], Shop::seconds).iter().rev();
     let all =
         all.skip_while(|it| it.number >= seconds.end).take_while(|it| it.number >= seconds.start);
@@ -118,7 +118,7 @@ fn period(history: &History) -> (Range<u64>, bool) {
     if start < end { (start..end, is_latest) } else { (end.saturating_sub(1)..end, false) }
 }
 
-fn node(world: &World, host: &Host, used: NodeUsage, (ms, is_over): (u64, bool)) -> NodeLoad {
+fn node(world: &World, host: &Host, used: NodeUsage, ms: u64, is_over: bool) -> NodeLoad {
     let id = host.node.id();
     let capacity = world.cluster().capacity_of(id);
     let share = |us: u64| narrow::<u32>(us.checked_div(ms).unwrap_or(0).min(1_000));

@@ -108,7 +108,7 @@ pub fn replicas(
         let kept = kept.map(|(primary, _, _)| Replica { holder, primary });
         rows.extend(kept.filter_map(|replica| row(index, world, key, replica)));
     }
-    let behind = behind(world, (key, live), &primaries);
+    let behind = behind(world, key, live, &primaries);
     let agreement = match behind.is_empty() {
         _ if rows.iter().all(|row| row.siblings.is_empty()) => Agreement::Nothing,
         true => Agreement::Converged,
@@ -118,7 +118,7 @@ pub fn replicas(
 }
 
 /// Names the running replicas that are out of date, even if the version that they lack is only on a stand-in.
-fn behind(world: &World, (key, live): (Key, &LiveVersions), primaries: &[NodeId]) -> Vec<Rc<str>> {
+fn behind(world: &World, key: Key, live: &LiveVersions, primaries: &[NodeId]) -> Vec<Rc<str>> {
     let lacks = |node: &&NodeId| {
         world.hosts().get(usize::from(node.0)).is_some_and(|host| {
             let copy = host.node.store().get(key.id, Replica::own(**node));

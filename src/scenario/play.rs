@@ -3,7 +3,6 @@
 mod held;
 mod limit;
 mod live;
-mod message;
 mod moment;
 mod performance;
 mod performer;

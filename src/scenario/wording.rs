@@ -41,7 +41,7 @@ pub(super) fn of(reason: Reason, written: &str, path: &[Segment]) -> Wording {
             if let Some(sentence) = not_simulated_value(&value, path) {
                 return about_value(sentence);
             }
-            let advice = advice(&expected, (&value, written), field)
+            let advice = advice(&expected, &value, written, field)
                 .or_else(|| shapes::example(&expected, path))
                 .map(|advice| format!("; {advice}"));
             let (expected, found) = (plain(&expected), shown(&value, written));
@@ -155,7 +155,7 @@ fn advise_duration(text: &str, is_signed: bool) -> Option<String> {
 }
 
 /// Suggests a fix if there is an obvious one.
-fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>) -> Option<String> {
+fn advice(expected: &str, value: &Value, written: &str, field: Option<&str>) -> Option<String> {
     let is_number = matches!(expected, "u8" | "u16" | "u32" | "u64" | "i64");
     let is_count =
         is_number || expected.starts_with("a number, ") || expected.starts_with("a number of");

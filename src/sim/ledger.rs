@@ -373,9 +373,9 @@ impl Ledger {
                 if let Note::Stored { op, before, record, .. } = note
                     && record.crdt.is_none()
                 {
-                    self.read_store((*node, number), *op, before.as_deref(), record);
+                    self.read_store(*node, number, *op, before.as_deref(), record);
                     if let Some((op, before)) = op.zip(before.as_deref()) {
-                        self.read_skips((op, number), before, record);
+                        self.read_skips(op, number, before, record);
                     }
                 }
             }
@@ -407,7 +407,8 @@ impl Ledger {
 
     fn read_store(
         &mut self,
-        (node, event): (NodeId, u32),
+        node: NodeId,
+        event: u32,
         op: Option<OpId>,
         before: Option<&Record>,
         record: &Record,

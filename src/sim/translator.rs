@@ -176,7 +176,7 @@ impl Translator {
         let (before, now) = (&*step.origin.policy, &world.cluster().policy);
         let (nodes, known) = (world.cluster().view.members.len(), incompatibilities.len());
         let mut policy = match self.rules(step) {
-            Some(rules) => rules.carry(before, after, (now.clone(), nodes), incompatibilities),
+            Some(rules) => rules.carry(before, after, now.clone(), nodes, incompatibilities),
             None => carry_changes((before, step.origin.members), after, world.cluster()),
         };
         incompatibilities.extend(

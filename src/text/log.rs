@@ -385,7 +385,7 @@ pub fn quorum_failed(
         }
         (_, Shortfall::DataCenter { filled, needed, .. }) => {
             let is_refusal = outcome == RequestOutcome::Unavailable;
-            short_in_center(node, ask, is_refusal, "one data center", (filled, needed))
+            short_in_center(node, ask, is_refusal, "one data center", filled, needed)
         }
         (_, Shortfall::Siblings { most }) => {
             format!("{node} refuses {}: it would leave more than {most} siblings.", ask.of())

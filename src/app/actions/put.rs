@@ -1,5 +1,5 @@
-//! Asks before a put drops a sibling. A put replaces every version that its client has read, and the
-//! client's cart may lack their items.
+//! The puts that need more than a press: conditional ones, and those that would drop a sibling. A put replaces every
+//! version that its client has read, and the client's cart may lack their items.
 
 use crate::app::actions::client_forms::ClientForms;
 use crate::app::actions::commands::Commander;
@@ -10,6 +10,7 @@ use crate::dynamo::policy::Replacing;
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
 use crate::scene::ValueKind;
+use crate::sim::command::ClientOp;
 use crate::text::log;
 use crate::text::page::put::{self as words, Dropped};
 use std::rc::Rc;
@@ -109,6 +110,33 @@ impl Commander<'_> {
             draft.items.clone_from(items);
         }
         is_sent
+    }
+
+    pub(super) fn serial_get(&mut self, client: u16) -> bool {
+        let done = self.document.world().cluster().policy.runs_paxos()
+            && self.invoke(client, ClientOp::SERIAL_GET);
+        if done && self.mode.has_scripted_carts(self.document.history()) {
+            self.editor.await_read(client, self.document.world());
+        }
+        done
+    }
+
+    /// Retries a put whose condition failed. For a cart, it adds and removes the same items, starting from the value
+    /// that the reply showed.
+    pub(super) fn put_again(&mut self, client: u16) -> bool {
+        let Some(value) = self.forms().redone(client) else { return false };
+        let bytes: usize = value.items().iter().map(|item| item.len()).sum();
+        if value.items().len() > ITEMS_MAX as usize || bytes > VALUE_BYTES_MAX as usize {
+            self.outbox.notify(crate::app::Tone::Warning, log::too_long(VALUE_BYTES_MAX));
+            return false;
+        }
+        if let Some(draft) = self.editor.draft_mut(client) {
+            draft.is_conditional = true;
+            if let Value::Cart(items) = &value {
+                draft.items = items.to_vec();
+            }
+        }
+        self.write(client, value)
     }
 }
 

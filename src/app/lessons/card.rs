@@ -1,4 +1,4 @@
-//! Builds a lesson's scene: its card and highlights.
+//! Builds a lesson's scene: its card, its highlights and its review.
 
 use super::state::Lessons;
 use super::state::board::PuzzleStatus;
@@ -7,10 +7,14 @@ use super::state::phase::{Phase, Quiz};
 use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
+use crate::homework::answer_key::AnswerKey;
 use crate::homework::spoken::spoken;
+use crate::lesson::Answer;
 use crate::lesson::{Act, Missing, NarratedStep, Press, Text};
 use crate::scenario::ScriptMoment;
 use crate::scenario::format::MoveWord;
+use crate::scene::LessonReview;
+use crate::scene::ReviewRow;
 use crate::scene::{
     HandsRow, Invitation, LessonCard, LessonEnd, LessonPart, LessonScene, Pad, PuzzleCard, Reveal,
     TaskCard, ValueKind,
@@ -18,6 +22,7 @@ use crate::scene::{
 use crate::sim::history::History;
 use crate::sim::world::World;
 use crate::text::page::lesson as words;
+use crate::text::page::lesson_list::SOLUTION_GIVEN;
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -327,4 +332,42 @@ fn heard(texts: &[&Option<Rc<str>>], part: &LessonPart) -> Rc<str> {
 /// Describes an unmet puzzle goal, preferring the author's text to the checker's.
 fn missing(missing: &Missing) -> Rc<str> {
     missing.told.as_ref().unwrap_or(&missing.found).as_str().into()
+}
+
+impl OpenLesson {
+    /// Returns a summary of the student's receipt. Also returns the answers that no longer match a question in the lesson.
+    pub(super) fn summarize_receipt(&self) -> Option<(LessonReview, Vec<Answer>)> {
+        let receipt = self.receipt.as_ref()?;
+        let key = AnswerKey::of(Rc::clone(&self.lesson));
+        let mut rows = key.rows(receipt);
+        let is_solved = key.is_solved(receipt);
+        let is_asked = |step: usize| rows.iter().any(|row| row.step as usize == step);
+        let others = receipt.answers.iter().filter(|(step, _)| !is_asked(**step));
+        let outdated = others.map(|(_, answer)| answer).chain(&receipt.retired).cloned().collect();
+        let at = self.lesson.steps().len();
+        let retired_puzzle = receipt.has_retired_solution.then(|| retired_puzzle(at));
+        let count = |is: fn(&&ReviewRow) -> bool| narrow::<u32>(rows.iter().filter(is).count());
+        let total = LessonEnd {
+            questions: count(|_| true),
+            predictions: count(|row| row.said.is_some()),
+            as_predicted: count(|row| row.is_right == Some(true)),
+            is_solved,
+            next: None,
+            cure: None,
+            next_problem: None,
+        };
+        rows.extend(retired_puzzle);
+        Some((LessonReview { total, rows }, outdated))
+    }
+}
+
+/// Returns the row for a solution to an older version of the puzzle.
+fn retired_puzzle(at: usize) -> ReviewRow {
+    ReviewRow {
+        step: narrow(at + 1),
+        asks: words::PUZZLE.into(),
+        said: Some(words::SOLUTION_GIVEN.into()),
+        was: Rc::default(),
+        is_right: None,
+    }
 }

@@ -1,13 +1,22 @@
-//! Starts a part of the open lesson, and finds the moment in the run that the part's text describes.
+//! Starts a part of the open lesson, plays its script, and finds the moment in the run that its text describes. A
+//! learner's own moves can change a step's result, so that the text no longer fits.
 
 use super::state::Lessons;
 use super::state::hold::Hold;
+use super::state::open::Answered;
+use super::state::open::Detour;
 use super::state::open::{OpenLesson, Part, Prompts, ScriptState};
 use super::state::phase::{Phase, Quiz};
+use crate::app::document::Document;
+use crate::app::document::Edit;
+use crate::app::document::Playhead;
+use crate::app::state::playback::PlaybackState;
 use crate::app::{LessonMsg, Request};
+use crate::check::why::Question;
 use crate::checked::narrow;
 use crate::lesson::{Act, LessonRun, NarratedStep};
 use crate::link;
+use crate::projection::Selection;
 use crate::scenario::ScriptMoment;
 use crate::scenario::format::File;
 use crate::scenario::{self, json};
@@ -153,6 +162,102 @@ impl OpenLesson {
             "" => link::to_own_lesson(&self.text, step),
             name => link::to_lesson(name, step),
         })
+    }
+
+    /// Records whether the learner's own actions changed the result of the lesson script that just played. It compares with
+    /// the lesson's unchanged run.
+    pub(super) fn judge_detour(&mut self) {
+        let (Some(detour), ScriptState::Plays(performance, _)) = (self.detour, &self.script_state)
+        else {
+            return;
+        };
+        let has_other_answer = || {
+            let Part::Step(NarratedStep { act: Act::Ask(question), .. }) = self.part() else {
+                return false;
+            };
+            let own = self.lesson.begin(self.at);
+            let own = self.lesson.predict(question, &own.moment(&self.lesson));
+            self.answers.get(&self.at).is_some_and(|answered| answered.was != *own.right())
+        };
+        let changes_result =
+            !performance.checked().iter().all(|it| it.finding.held) || has_other_answer();
+        self.detour = Some(Detour { changes_result, ..detour });
+    }
+
+    /// Ends the detour (the learner's own actions, off the lesson's script). Also drops the snapshots that include those
+    /// actions, so that a restarted step plays as the lesson wrote it.
+    pub(super) fn end_detour(&mut self) {
+        if let Some(detour) = self.detour.take() {
+            self.begun.retain(|at, _| *at <= detour.began_in);
+        }
+    }
+
+    pub(super) fn is_off_script(&self) -> bool {
+        self.detour.is_some_and(|detour| detour.changes_result)
+    }
+
+    pub(super) fn why_question(&self, history: &History, time: SimTime) -> Option<Question> {
+        let Part::Step(NarratedStep { act: Act::Ask(question), .. }) = self.part() else {
+            return None;
+        };
+        question.why(&self.moment(history, time))
+    }
+
+    /// Advances the script to `until`, or to its end if `None`. Returns whether the script is over, or `None` if no
+    /// script is playing.
+    pub(super) fn advance(
+        &mut self,
+        until: Option<SimTime>,
+        document: &mut Document,
+        playback: &mut PlaybackState,
+    ) -> Option<bool> {
+        let ScriptState::Plays(performance, _) = &mut self.script_state else { return None };
+        document.apply(Edit::Perform(performance, until.unwrap_or(SimTime(u64::MAX)))).ok()?;
+        let history = document.history();
+        let is_over = performance.is_over()
+            // Stop waiting if no events are left.
+            || performance.next_at(history).is_none();
+        let now = history.world().now().max(performance.now());
+        let reached = until.filter(|_| !is_over).unwrap_or(now);
+        if self.hold.next_after(document.time()) == Some(reached) {
+            playback.hold();
+        }
+        Playhead { document, playback }.rest_until(now.max(reached));
+        self.operations = performance.operations().to_vec();
+        Some(is_over)
+    }
+
+    /// Marks the step's script as over. If the step asks a question, records the learner's answer and the actual result.
+    pub(super) fn end_script(&mut self, history: &History, time: SimTime) {
+        self.described = Some(self.snapshot(history, time));
+        if let Part::Step(NarratedStep { act: Act::Ask(question), .. }) = self.part()
+            && let Some(quiz) = self.phase.quiz()
+        {
+            let said = quiz.said(history.world());
+            let was = question.outcome(&quiz.prediction, &self.moment(history, time));
+            self.answers.insert(self.at, Answered { said, was });
+        }
+        self.has_new_answer = self.answers.contains_key(&self.at);
+        self.judge_detour();
+        self.script_state = ScriptState::Over;
+    }
+
+    /// Checks whether the learner has completed the task. Doesn't advance to the next step.
+    pub(super) fn judge_task(
+        &mut self,
+        history: &History,
+        time: SimTime,
+        selection: &mut Selection,
+    ) {
+        let Part::Step(NarratedStep { act: Act::You(task), .. }) = self.part() else { return };
+        if self.lesson.is_done(task, &self.moment(history, time)) {
+            self.script_state = ScriptState::Over;
+            selection.keys = self.lesson.keys(self.at, true);
+        } else if let Phase::Task { has_missed, .. } = &mut self.phase {
+            let acts = history.done().len();
+            *has_missed =
+                self.begun.get(&self.at).is_some_and(|run| acts > run.history.done().len());
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Plays a step's script or a puzzle's tests on the stage.
 
-use super::puzzle_test::REST_US;
+use super::puzzle::REST_US;
 use super::state::Stretch;
 use super::state::board::Board;
 use super::state::open::{OpenLesson, Part, ScriptState};

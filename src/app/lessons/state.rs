@@ -11,9 +11,13 @@ pub(super) mod puzzle_test;
 mod sitting;
 
 use super::catalog::{Catalog, Progress};
+use crate::app::Keep;
+use crate::app::Request;
 use crate::app::lectures::state::Slot;
+use crate::app::lessons::state::open::OpenLesson;
 use crate::app::open_run::OpenRun;
 use crate::homework::library::LoadFailure;
+use crate::homework::practice::Exercise;
 use crate::homework::receipt::Receipt;
 use crate::sim::history::BranchId;
 use crate::time::SimTime;
@@ -89,4 +93,42 @@ pub(super) struct Stretch {
     pub(super) until: SimTime,
     /// The factor by which playback speeds up during this idle period.
     pub(super) pace: u64,
+}
+
+impl Lessons {
+    /// Continues `open` with an attempt from another tab.
+    pub(super) fn claim(&mut self, id: u32, open: &mut OpenLesson, requests: &mut Vec<Request>) {
+        self.kept.claim(id, open);
+        requests.push(Request::Keep(Keep::Answers));
+    }
+
+    pub(super) fn keep_answers(&mut self, open: &OpenLesson, requests: &mut Vec<Request>) {
+        if open.keeps_answers() {
+            self.kept.keep(open);
+            requests.push(Request::Keep(Keep::Answers));
+        }
+    }
+}
+
+/// A fresh seed is at most this, so that it's easy to read out.
+const FRESH_SEED_MAX: u32 = 9_999;
+
+impl Lessons {
+    pub(in crate::app) fn fresh_seed(&self) -> u32 {
+        1 + self.sitting.shuffled % FRESH_SEED_MAX
+    }
+
+    /// Records whether the learner answered a practice question correctly. Only the first answer to each question counts.
+    pub(super) fn count_answer(
+        &mut self,
+        open: &OpenLesson,
+        Exercise { kind, seed, .. }: Exercise,
+    ) {
+        if open.is_over()
+            && let Some(answered) = open.answers.get(&0)
+        {
+            let is_right = answered.said.as_ref().map(|said| *said == answered.was);
+            self.sitting.results.entry((kind, seed)).or_insert(is_right);
+        }
+    }
 }

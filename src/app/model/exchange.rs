@@ -124,7 +124,7 @@ impl Model {
         let (place, begun_with) = (self.place(), history.commands().len());
         let replaced = self.replaced.take();
         let before = self.put_on_stage(header, history);
-        let run = self.risks.note_shown((risk, &self.run.document), (before, place), replaced);
+        let run = self.risks.note_shown(risk, &self.run.document, before, place, replaced);
         self.replaced = Some(ReplacedRun { run, begun_with });
         self.bookmark = None;
         self.run.show_view(StageView::Sequence);

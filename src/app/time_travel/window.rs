@@ -43,11 +43,11 @@ impl<'a> Window<'a> {
         let end = time.end_of(edge.max(self.document.time()));
         let playhead = time.place_of(self.document.time());
         let next = match change {
-            WindowMove::Zoom { x, before, after } => shown.zoomed((x, width), before, after),
+            WindowMove::Zoom { x, before, after } => shown.zoomed(x, width, before, after),
             WindowMove::Closer(is_closer) => {
                 let x = shown.place_in(playhead, width).unwrap_or(width / 2);
                 let (before, after) = if is_closer { STEP } else { (STEP.1, STEP.0) };
-                shown.zoomed((x, width), before, after)
+                shown.zoomed(x, width, before, after)
             }
             WindowMove::Pan(by) => shown.panned(by, width).within(end),
             WindowMove::Begin(from) => {

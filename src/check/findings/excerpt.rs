@@ -27,7 +27,8 @@ const SEARCH_STEPS: u32 = 1_000;
 /// name of the read's key.
 pub(crate) fn check_read(
     ledger: &Ledger,
-    (key, policy): (&Rc<str>, &Policy),
+    key: &Rc<str>,
+    policy: &Policy,
     read: &OpRecord,
     initial: Option<&Value>,
 ) -> Option<Finding> {

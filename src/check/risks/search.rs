@@ -105,7 +105,7 @@ fn is_convicted(risk: Risk, run: &History, ledger: &Ledger) -> bool {
         Risk::StaleRead => has_succeeded && missed_by(ledger, last.op, first.as_ref()).is_some(),
         Risk::BackInTime => {
             let policy = &world.cluster().policy;
-            let finding = || check_read(ledger, (key, policy), last, first.as_ref());
+            let finding = || check_read(ledger, key, policy, last, first.as_ref());
             has_succeeded && matches!(finding(), Some(Finding::BackwardRead { .. }))
         }
         Risk::LostUpdate => {

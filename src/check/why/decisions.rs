@@ -79,7 +79,7 @@ impl<'a> Candidates<'a> {
         });
         let Some((event, node, found, from, holds)) = check else { return false };
         let found = found.as_deref().filter(|copy| !copy.siblings.is_empty());
-        self.add_check(request, (event, node), found, holds);
+        self.add_check(request, event, node, found, holds);
         self.missed = self.missed_by(request, found, event);
         if let Some(write) = self.missed {
             self.add_acknowledgment(write);
@@ -112,7 +112,8 @@ impl<'a> Candidates<'a> {
     fn add_check(
         &mut self,
         request: &OpRecord,
-        (event, node): (u32, NodeId),
+        event: u32,
+        node: NodeId,
         found: Option<&Record>,
         holds: bool,
     ) {

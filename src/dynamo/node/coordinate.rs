@@ -2,6 +2,7 @@
 //! handling time-outs. A silent replica is replaced by the next healthy node (section 4.6), so one slow node
 //! doesn't block all of its keys.
 
+use super::forward::Refusal;
 use super::{Coordination, Effects, Env, Node, RequestInFlight, Timer};
 use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
@@ -36,19 +37,20 @@ fn pin_quorum(
 impl Node {
     /// Returns the replicas that this node would contact for a key now.
     pub fn plan(&self, now: SimTime, cluster: &super::Cluster, key: Key) -> Vec<Replica> {
-        self.plan_without((now, &cluster.policy), key, cluster.policy.quorum.n, &[])
+        self.plan_without(now, &cluster.policy, key, cluster.policy.quorum.n, &[])
     }
 
     /// Returns the replicas to contact, using the request's N.
     pub(super) fn plan_of(&self, env: Env<'_>, request: &ClientRequest) -> Vec<Replica> {
         let policy = &env.cluster.policy;
-        self.plan_without((env.now, policy), request.key, request.counts_by(policy).n, &[])
+        self.plan_without(env.now, policy, request.key, request.counts_by(policy).n, &[])
     }
 
     /// Returns the replicas to contact, treating the nodes in `but` as down.
     fn plan_without(
         &self,
-        (now, policy): (SimTime, &Policy),
+        now: SimTime,
+        policy: &Policy,
         key: Key,
         n: u8,
         but: &[NodeId],
@@ -112,9 +114,9 @@ impl Node {
         let policy = &env.cluster.policy;
         let request = &pin_quorum(request, env.cluster, self.id);
         let n = request.counts_by(policy).n;
-        let mut plan = self.plan_without((env.now, policy), request.key, n, tried);
+        let mut plan = self.plan_without(env.now, policy, request.key, n, tried);
         if Self::has_terms(env) && request.is_for_leader(policy) {
-            return self.take_as_leader(env, from, request, (&plan, tried), effects);
+            return self.take_as_leader(env, from, request, &plan, tried, effects);
         }
         if request.needs_agreement() && !policy.has_leaders() {
             return self.begin_transaction(env, from, request, &plan, effects);
@@ -136,7 +138,11 @@ impl Node {
                 None => self.coordinate_put(env, from, request, plan, tried, effects),
                 Some(_) => {
                     let needed = request.required(policy).answers;
-                    let why = (Outcome::NotLeader, needed, Shortfall::Answers);
+                    let why = Refusal {
+                        outcome: Outcome::NotLeader,
+                        needed,
+                        shortfall: Shortfall::Answers,
+                    };
                     self.refuse(env, from, request, why, effects);
                 }
             },

@@ -2,6 +2,7 @@
 //! superseded. `read_repair.rs` then updates the stale copies.
 
 use super::data_centers::center_quorum;
+use super::forward::Refusal;
 use super::read_repair::blocking_repair;
 use super::{Coordination, Effects, Env, Node, RequestInFlight, Timer};
 use crate::dynamo::ids::{Endpoint, OpId};
@@ -53,7 +54,7 @@ impl Node {
             None => self.refusal(n, required, &plan, plan.len()),
         };
         if let Some(shortfall) = refusal {
-            let why = (Outcome::Unavailable, needed, shortfall);
+            let why = Refusal::unavailable(needed, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
         let plan = self.contacts(env, request, plan, needed.max(required.primaries));
@@ -67,13 +68,14 @@ impl Node {
         let wants_digests = get.wants_digests();
         let coordination = Coordination::Get { get, repairing: None };
         self.begin(env, request, Part::Request, &plan, coordination, effects);
-        self.ask_for_copies(env, (request, Part::Request), &plan, wants_digests, effects);
+        self.ask_for_copies(env, request, Part::Request, &plan, wants_digests, effects);
     }
 
     pub(super) fn ask_for_copies(
         &self,
         env: Env<'_>,
-        (request, part): (&ClientRequest, Part),
+        request: &ClientRequest,
+        part: Part,
         plan: &[Replica],
         wants_digests: bool,
         effects: &mut Effects,
@@ -203,7 +205,7 @@ impl Node {
             *repairing = Some(repair);
             let left = work.deadline.since(env.now);
             effects.timer(Timer::Replicas(op), env.cluster.policy.replica_timeout.min(left));
-            return self.send_repairs(op, key, &stale, (Some(current), false), effects);
+            return self.send_repairs(op, key, &stale, Some(current), false, effects);
         }
         let request = Rc::clone(&work.request);
         work.replied = true;

@@ -3,6 +3,7 @@
 //! request, because an increment that isn't stored first could be issued twice.
 
 use super::data_centers::with_pending;
+use super::forward::Refusal;
 use super::semi_sync::replicas_of_write;
 use super::update::total_after;
 use super::{ActorCounter, Coordination, Effects, Env, Node};
@@ -44,11 +45,11 @@ impl Node {
         let own = plan.iter().copied().find(|replica| replica.holder == self.id);
         let (needed, refusal) = self.refusal_of_write(env, request, &plan);
         if let Some(shortfall) = refusal.or_else(|| self.too_many_siblings(env, request, own?)) {
-            let why = (Outcome::Unavailable, needed, shortfall);
+            let why = Refusal::unavailable(needed, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
         if own.is_none() && request.stores_first(policy) {
-            let why = (Outcome::Unavailable, request.required(policy).answers, Shortfall::Answers);
+            let why = Refusal::unavailable(request.required(policy).answers, Shortfall::Answers);
             return match self.nearest(env, &mut plan.iter().map(|replica| replica.holder)) {
                 Some(first) => self.forward(env, from, request, first, tried, effects),
                 None => self.refuse(env, from, request, why, effects),
@@ -56,17 +57,17 @@ impl Node {
         }
         let own = own.filter(|_| request.stores_first(policy));
         if own.is_some()
-            && (self.queue_own_write(env, (from, request), tried, effects)
+            && (self.queue_own_write(env, from, request, tried, effects)
                 || !self.admit_put(env, from, request, effects))
         {
             return;
         }
         self.confirm_request(env, from, request, effects);
         if let Some(own) = own.filter(|_| request.update().is_some()) {
-            return self.coordinate_update(env, request, (plan, own), effects);
+            return self.coordinate_update(env, request, plan, own, effects);
         }
         let record = self.new_record(env, request, own);
-        self.replicate(env, (request, &record), plan, own, effects);
+        self.replicate(env, request, &record, plan, own, effects);
     }
 
     /// Returns how many acknowledgements a write needs, and the reason to refuse it if the replicas in `plan` can't
@@ -115,7 +116,8 @@ impl Node {
     pub(super) fn replicate(
         &mut self,
         env: Env<'_>,
-        (request, record): (&Rc<ClientRequest>, &Rc<Record>),
+        request: &Rc<ClientRequest>,
+        record: &Rc<Record>,
         mut plan: Vec<Replica>,
         own: Option<Replica>,
         effects: &mut Effects,
@@ -147,7 +149,7 @@ impl Node {
             self.store_first(env, request, own, record, effects);
         }
         let others = plan.iter().copied().filter(|replica| Some(*replica) != own);
-        self.send_write(env, (request, record), others, effects);
+        self.send_write(env, request, record, others, effects);
         // If hints alone met the quorum, no replica will answer and finish the request.
         self.settle(env, request.op, effects);
     }

@@ -82,7 +82,8 @@ impl Node {
     pub(super) fn send_write(
         &self,
         env: Env<'_>,
-        (request, record): (&ClientRequest, &Rc<Record>),
+        request: &ClientRequest,
+        record: &Rc<Record>,
         replicas: impl Iterator<Item = Replica>,
         effects: &mut Effects,
     ) {
@@ -98,7 +99,7 @@ impl Node {
         }
         while let Some((centers, first)) = centers.zip(remote.first().copied()) {
             let together = remote.extract_if(.., |node| !centers.are_apart(first, *node));
-            self.send_through_relay(env, (request, record), together.collect(), effects);
+            self.send_through_relay(env, request, record, together.collect(), effects);
         }
     }
 
@@ -108,7 +109,8 @@ impl Node {
     fn send_through_relay(
         &self,
         env: Env<'_>,
-        (request, record): (&ClientRequest, &Rc<Record>),
+        request: &ClientRequest,
+        record: &Rc<Record>,
         mut others: Vec<NodeId>,
         effects: &mut Effects,
     ) {

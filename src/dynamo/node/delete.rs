@@ -7,6 +7,7 @@
 //! timer lives in memory. A replica that crashes or misses the message keeps its tombstone until the next
 //! read.
 
+use super::forward::Refusal;
 use super::in_flight::required_of;
 use super::{Coordination, Effects, Env, Node, Timer};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, OpId};
@@ -44,7 +45,7 @@ impl Node {
         let shortfall = writes.exceeds(n);
         if let Some(shortfall) = shortfall.or_else(|| self.refusal(n, required, &plan, plan.len()))
         {
-            let why = (Outcome::Unavailable, needed, shortfall);
+            let why = Refusal::unavailable(needed, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
         self.confirm_request(env, from, request, effects);
@@ -68,7 +69,7 @@ impl Node {
             .without_digests();
         let coordination = Coordination::Get { get, repairing: None };
         self.begin(env, request, part, plan, coordination, effects);
-        self.ask_for_copies(env, (request, part), plan, false, effects);
+        self.ask_for_copies(env, request, part, plan, false, effects);
     }
 
     /// Continues a delete after its initial read, using the clock of `record` as the context. If the key is missing or

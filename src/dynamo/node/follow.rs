@@ -62,7 +62,7 @@ impl Node {
                 self.on_leader_announce(env, from, &word, effects);
             }
             Message::LeaderAnnounceAck { term, follows, asked } => {
-                self.on_leader_announce_ack(env, from, (*term, *follows, *asked), effects);
+                self.on_leader_announce_ack(env, from, *term, *follows, *asked, effects);
             }
             Message::FollowRequest { number } => self.serve_follow(from, *number, effects),
             _ => {}
@@ -226,7 +226,8 @@ impl Node {
     pub(super) fn has_more_than_leader(
         &mut self,
         env: Env<'_>,
-        (from, key): (Endpoint, Key),
+        from: Endpoint,
+        key: Key,
         copy: &Record,
         effects: &mut Effects,
     ) -> bool {
@@ -274,7 +275,9 @@ impl Node {
         &mut self,
         env: Env<'_>,
         from: Endpoint,
-        (term, follows, asked): (u32, bool, u32),
+        term: u32,
+        follows: bool,
+        asked: u32,
         effects: &mut Effects,
     ) {
         let Endpoint::Node(node) = from else { return };

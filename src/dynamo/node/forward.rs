@@ -46,6 +46,21 @@ impl Forwarded {
     }
 }
 
+/// Why a coordinator doesn't begin a request.
+#[derive(Clone, Copy)]
+pub(super) struct Refusal {
+    pub outcome: Outcome,
+    /// How many nodes the request needs.
+    pub needed: u8,
+    pub shortfall: Shortfall,
+}
+
+impl Refusal {
+    pub fn unavailable(needed: u8, shortfall: Shortfall) -> Self {
+        Self { outcome: Outcome::Unavailable, needed, shortfall }
+    }
+}
+
 impl Node {
     /// Returns the forwarded requests that haven't been acknowledged yet.
     pub fn forwarded_under(&self) -> impl Iterator<Item = (OpId, &Forwarded)> {
@@ -217,7 +232,7 @@ impl Node {
         env: Env<'_>,
         from: Endpoint,
         request: &ClientRequest,
-        (outcome, needed, shortfall): (Outcome, u8, Shortfall),
+        Refusal { outcome, needed, shortfall }: Refusal,
         effects: &mut Effects,
     ) {
         let op = request.op;

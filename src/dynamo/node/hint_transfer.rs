@@ -54,7 +54,9 @@ impl Node {
     pub(super) fn store_transferred_hint(
         &mut self,
         env: Env<'_>,
-        (key, target, life): (Key, NodeId, HintLife),
+        key: Key,
+        target: NodeId,
+        life: HintLife,
         record: &Rc<Record>,
         effects: &mut Effects,
     ) {

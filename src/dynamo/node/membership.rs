@@ -176,7 +176,7 @@ impl Node {
                 let primaries = first;
                 effects.note(Note::GoesOn { op, asked: all, primaries, kept, filled, needed });
                 asked.iter().for_each(|replica| put.ask(*replica, now));
-                self.send_write(env, (&work.request, record), asked.into_iter(), effects);
+                self.send_write(env, &work.request, record, asked.into_iter(), effects);
             }
             Coordination::Get { get, repairing } => {
                 let needed = required.answers;
@@ -189,7 +189,7 @@ impl Node {
                 let all = plan.as_slice().into();
                 let (primaries, kept, filled) = (first, Rc::default(), 0);
                 effects.note(Note::GoesOn { op, asked: all, primaries, kept, filled, needed });
-                self.ask_for_copies(env, (&work.request, work.part), &plan, false, effects);
+                self.ask_for_copies(env, &work.request, work.part, &plan, false, effects);
             }
         }
     }

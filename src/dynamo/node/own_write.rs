@@ -21,7 +21,8 @@ impl Node {
     pub(super) fn queue_own_write(
         &mut self,
         env: Env<'_>,
-        (from, request): (Endpoint, &Rc<ClientRequest>),
+        from: Endpoint,
+        request: &Rc<ClientRequest>,
         tried: &[NodeId],
         effects: &mut Effects,
     ) -> bool {

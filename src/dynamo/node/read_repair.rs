@@ -45,7 +45,8 @@ impl Node {
         op: OpId,
         key: Key,
         stale: &[Repair],
-        (current, is_extra): (Option<u8>, bool),
+        current: Option<u8>,
+        is_extra: bool,
         effects: &mut Effects,
     ) {
         let replicas = stale.iter().map(|repair| repair.replica).collect();
@@ -96,7 +97,7 @@ impl Node {
         repairing.open.push(repair.clone());
         repairing.sent_at = env.now;
         effects.timer(Timer::Replicas(op), timeout.min(work.deadline.since(env.now)));
-        self.send_repairs(op, key, &[repair], (Some(repairing.current), true), effects);
+        self.send_repairs(op, key, &[repair], Some(repairing.current), true, effects);
     }
 
     /// Handles the acknowledgement of a blocking repair.
@@ -143,7 +144,7 @@ impl Node {
         let stale = get.repairs();
         if !stale.is_empty() {
             if env.cluster.policy.read_repair == ReadRepair::Async {
-                self.send_repairs(op, key, &stale, (None, false), effects);
+                self.send_repairs(op, key, &stale, None, false, effects);
             }
             return;
         }

@@ -152,7 +152,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let Incoming { op, key, replica, record, purpose, .. } = put;
-        if self.has_more_than_leader(env, (from, key), record, effects) {
+        if self.has_more_than_leader(env, from, key, record, effects) {
             return;
         }
         if self.is_late(env, key, purpose, effects) {
@@ -170,7 +170,7 @@ impl Node {
                 // This node has left too. Don't reply, so that the sender tries another node.
                 return;
             }
-            self.store_transferred_hint(env, (key, replica.primary, life), record, effects);
+            self.store_transferred_hint(env, key, replica.primary, life, record, effects);
             let (home, term) = (Some(Rc::clone(record)), self.store.promised(key.id));
             let message =
                 Message::ReplicaPutDone { op, key, replica, purpose, home, term, attempt: 0 };
@@ -314,9 +314,9 @@ impl Node {
         effects: &mut Effects,
     ) {
         match purpose {
-            Purpose::Commit(ballot) => self.commit_answered(env, (op, ballot), replica, effects),
+            Purpose::Commit(ballot) => self.commit_answered(env, op, ballot, replica, effects),
             // The answer to an earlier attempt says nothing about the write that has replaced it.
-            Purpose::Write if self.has_applied_retry(key.id, (op, attempt)) => {}
+            Purpose::Write if self.has_applied_retry(key.id, op, attempt) => {}
             Purpose::Write => {
                 self.record_write_ack(key.id, op, replica, effects);
                 self.put_answered(env, op, replica, effects);
@@ -333,7 +333,7 @@ impl Node {
         }
     }
 
-    fn has_applied_retry(&self, key: KeyId, (op, attempt): (OpId, u8)) -> bool {
+    fn has_applied_retry(&self, key: KeyId, op: OpId, attempt: u8) -> bool {
         let own = || self.store.get(key, Replica::own(self.id));
         self.received.has_any() && own().is_some_and(|own| own.attempt_of(op) > attempt)
     }
@@ -354,7 +354,7 @@ impl Node {
             Purpose::Transfer => self.on_transfer_ack(env, key, replica.primary, home, effects),
             Purpose::CatchUp => {
                 self.drop_delivered_hint(env, key.id, replica.primary, home, effects);
-                self.on_catch_up_ack(env, replica.primary, (key, term), home, effects);
+                self.on_catch_up_ack(env, replica.primary, key, term, home, effects);
             }
             Purpose::Handoff
             | Purpose::Replay(_)

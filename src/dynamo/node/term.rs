@@ -17,6 +17,7 @@ mod promise;
 
 pub use promise::{Seat, Seats, TermPhase, Waiting};
 
+use super::forward::Refusal;
 use super::{Coordination, Effects, Env, Node, Timer};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Outcome, RequestBody};
@@ -55,13 +56,14 @@ impl Node {
         env: Env<'_>,
         from: Endpoint,
         request: &Rc<ClientRequest>,
-        (plan, tried): (&[Replica], &[NodeId]),
+        plan: &[Replica],
+        tried: &[NodeId],
         effects: &mut Effects,
     ) {
         let n = request.counts_by(&env.cluster.policy).n;
         let is_put = matches!(request.ask, RequestBody::Put { .. });
         let required = request.required(&env.cluster.policy);
-        let refused = (Outcome::Unavailable, required.answers, Shortfall::Majority);
+        let refused = Refusal::unavailable(required.answers, Shortfall::Majority);
         let primaries = || plan.iter().filter(|replica| !replica.is_stand_in());
         let Some(leader) = primaries().next().map(|first| first.holder) else {
             return self.refuse(env, from, request, refused, effects);
@@ -80,7 +82,7 @@ impl Node {
         }
         let refusal = self.refusal(n, required, plan, plan.len()).filter(|_| is_put);
         if let Some(shortfall) = refusal {
-            let why = (Outcome::Unavailable, required.answers, shortfall);
+            let why = Refusal::unavailable(required.answers, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
         if !leads {
@@ -211,11 +213,11 @@ impl Node {
     ) {
         match message {
             Message::TakeOver { key, term, version } => {
-                self.serve_take_over(env, from, (*key, *term), *version, effects);
+                self.serve_take_over(env, from, *key, *term, *version, effects);
             }
             Message::Promise { key, term, record } => {
                 if let Endpoint::Node(node) = from {
-                    self.add_promise(env, node, (*key, *term), record.clone(), effects);
+                    self.add_promise(env, node, *key, *term, record.clone(), effects);
                 }
             }
             Message::Deposed { op, key, term } => {
@@ -229,10 +231,10 @@ impl Node {
                 if self.view.refuses_read(self.id, *key, n, *version) {
                     return self.refuse_old(from, None, *key, Replica::own(self.id), effects);
                 }
-                self.serve_confirm(env, from, *op, (*key, *term), effects);
+                self.serve_confirm(env, from, *op, *key, *term, effects);
             }
             Message::Confirmed { op, key, term } => {
-                self.on_term_confirmed(env, from, *op, (*key, *term), effects);
+                self.on_term_confirmed(env, from, *op, *key, *term, effects);
             }
             _ => {}
         }
@@ -265,7 +267,8 @@ impl Node {
         env: Env<'_>,
         from: Endpoint,
         op: OpId,
-        (key, term): (Key, Term),
+        key: Key,
+        term: Term,
         effects: &mut Effects,
     ) {
         if self.observe_term(env, key, term, effects) {
@@ -281,7 +284,8 @@ impl Node {
         env: Env<'_>,
         from: Endpoint,
         op: OpId,
-        (key, term): (Key, Term),
+        key: Key,
+        term: Term,
         effects: &mut Effects,
     ) {
         let Endpoint::Node(node) = from else { return };

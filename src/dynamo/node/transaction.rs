@@ -8,6 +8,7 @@ mod commit;
 mod repair;
 mod voters;
 
+use super::forward::Refusal;
 use super::{Effect, Effects, Env, Node, Timer};
 use crate::checked::saturate;
 use crate::dynamo::clock::{Actor, VectorClock};
@@ -119,7 +120,7 @@ impl Node {
             if policy.runs_paxos() { voters.shortfall() } else { Some(Shortfall::Majority) };
         let exceeds = request.condition().and_then(|_| request.required(policy).exceeds(n));
         if let Some(shortfall) = exceeds.or(short) {
-            let why = (Outcome::Unavailable, needed, shortfall);
+            let why = Refusal::unavailable(needed, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
         effects.timer(Timer::Request(request.op), policy.request_timeout);
@@ -155,7 +156,8 @@ impl Node {
         &self,
         env: Env<'_>,
         mut it: Transaction,
-        (phase, step): (Phase, PaxosStep),
+        phase: Phase,
+        step: PaxosStep,
         effects: &mut Effects,
     ) -> Transaction {
         it.begin(env, phase, effects);
@@ -173,7 +175,7 @@ impl Node {
         (it.found, it.update, it.is_inherited) = (None, None, false);
         it.pasts.clear();
         it.copies.clear();
-        self.ask(env, it, (Phase::Prepare, PaxosStep::Prepare), effects)
+        self.ask(env, it, Phase::Prepare, PaxosStep::Prepare, effects)
     }
 
     /// Restarts a transaction from its first phase. After a rejection it first waits a random time, so that two rivals
@@ -213,17 +215,17 @@ impl Node {
             PaxosStep::Copy(_) => Phase::Read,
             _ => Phase::Propose,
         };
-        let Some(mut it) = self.take_awaiting(message.op, (phase, message.ballot), from) else {
+        let Some(mut it) = self.take_awaiting(message.op, phase, message.ballot, from) else {
             return;
         };
         match &message.step {
             PaxosStep::Prepared(Err(claim)) | PaxosStep::Proposed(Err(claim)) => {
-                let next = self.on_rejection(env, it, (from, *claim), effects);
+                let next = self.on_rejection(env, it, from, *claim, effects);
                 return self.keep_transaction(next);
             }
             PaxosStep::Prepared(Ok(past)) => it.pasts.push(past.clone()),
             PaxosStep::Copy(copy) if !it.repairing.is_empty() => {
-                let next = self.on_late_copy(env, it, (from, copy.as_ref()), effects);
+                let next = self.on_late_copy(env, it, from, copy.as_ref(), effects);
                 return self.keep_transaction(next);
             }
             PaxosStep::Copy(copy) => it.copies.push((from, copy.clone())),
@@ -234,7 +236,7 @@ impl Node {
     }
 
     /// Removes and returns the transaction for `op`, if it's waiting for `from` to answer this phase and ballot.
-    fn take_awaiting(&mut self, op: OpId, (phase, ballot): (Phase, Ballot), from: NodeId) -> Next {
+    fn take_awaiting(&mut self, op: OpId, phase: Phase, ballot: Ballot, from: NodeId) -> Next {
         let it =
             self.transaction(op).filter(|it| (it.phase, it.ballot) == (Some(phase), ballot))?;
         it.awaited().find(|node| *node == from)?;
@@ -269,7 +271,8 @@ impl Node {
         &mut self,
         env: Env<'_>,
         mut it: Transaction,
-        (from, claim): (NodeId, Claim),
+        from: NodeId,
+        claim: Claim,
         effects: &mut Effects,
     ) -> Next {
         it.highest_us = it.highest_us.max(claim.ballot.timestamp_us);
@@ -311,7 +314,7 @@ impl Node {
         let unfinished = unfinished.filter(|_| !Fault::IgnoresUnfinishedProposal.is_planted());
         if unfinished.is_some() {
             (it.update, it.is_inherited) = (unfinished.clone(), true);
-            return self.ask(env, it, (Phase::Propose, PaxosStep::Propose(unfinished)), effects);
+            return self.ask(env, it, Phase::Propose, PaxosStep::Propose(unfinished), effects);
         }
         if let Some(lagging) = self.send_last_commit(&it, effects) {
             return self.start_over(env, it, Restart::Lagging(lagging), effects);
@@ -321,7 +324,7 @@ impl Node {
             RequestBody::Put { .. } => None,
         };
         let (clock_us, version) = (self.wall_clock_us(env.now), self.view.version);
-        self.ask(env, it, (Phase::Read, PaxosStep::Read { cells, clock_us, version }), effects)
+        self.ask(env, it, Phase::Read, PaxosStep::Read { cells, clock_us, version }, effects)
     }
 
     fn on_read(&self, env: Env<'_>, mut it: Transaction, effects: &mut Effects) -> Next {
@@ -351,7 +354,7 @@ impl Node {
             return None;
         }
         let step = PaxosStep::Propose(it.update.clone());
-        Some(self.ask(env, it, (Phase::Propose, step), effects))
+        Some(self.ask(env, it, Phase::Propose, step, effects))
     }
 
     /// Answers a serial read or a failed condition.

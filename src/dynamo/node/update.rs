@@ -28,7 +28,8 @@ impl Node {
         &mut self,
         env: Env<'_>,
         request: &Rc<ClientRequest>,
-        (plan, own): (Vec<Replica>, Replica),
+        plan: Vec<Replica>,
+        own: Replica,
         effects: &mut Effects,
     ) {
         // A leader builds on its newest copy, even if readers can't see that yet.
@@ -36,10 +37,10 @@ impl Node {
         let record = match &local {
             // An earlier term has applied this very attempt.
             Some(copy) if copy.has_taken(request.write_id()) => Some(Rc::clone(copy)),
-            _ => self.apply_update(env, request, (own, local.as_deref()), effects),
+            _ => self.apply_update(env, request, own, local.as_deref(), effects),
         };
         match record {
-            Some(record) => self.replicate(env, (request, &record), plan, Some(own), effects),
+            Some(record) => self.replicate(env, request, &record, plan, Some(own), effects),
             None => {
                 effects.note(Note::NoItem { op: request.op });
                 self.reply(request, Outcome::Refused, None, effects);
@@ -53,7 +54,8 @@ impl Node {
         &mut self,
         env: Env<'_>,
         request: &ClientRequest,
-        (own, local): (Replica, Option<&Record>),
+        own: Replica,
+        local: Option<&Record>,
         effects: &mut Effects,
     ) -> Option<Rc<Record>> {
         let (policy, op, key) = (&env.cluster.policy, request.op, request.key.id);

@@ -145,7 +145,7 @@ impl Stretch {
 
     /// Zooms by a factor of `after / before`, keeping the time at `x` fixed.
     #[must_use]
-    pub fn zoomed(self, (x, width): (i32, i32), before: u32, after: u32) -> Self {
+    pub fn zoomed(self, x: i32, width: i32, before: u32, after: u32) -> Self {
         let width = u64::from(width.max(1).unsigned_abs());
         let x = u64::from(x.max(0).unsigned_abs()).min(width);
         let length = scaled(self.length, u64::from(before.max(1)), u64::from(after.max(1)));
@@ -201,7 +201,7 @@ mod tests {
             stretch in stretches(), x in 0..=WIDTH, after in 500_u32..2_000,
         ) {
             let place = stretch.from + scaled(stretch.length, x.unsigned_abs().into(), 7_300);
-            let zoomed = stretch.zoomed((x, WIDTH), 1_000, after);
+            let zoomed = stretch.zoomed( x, WIDTH, 1_000, after);
             // The range is clamped at the start of the run.
             if zoomed.from > 0 {
                 let there = zoomed.place_in(place, WIDTH).expect("the point stays visible");

@@ -57,7 +57,8 @@ impl TraceIndex {
     pub(super) fn on_decision(
         &mut self,
         context: &EventContext<'_>,
-        (by, op): (NodeId, OpId),
+        by: NodeId,
+        op: OpId,
         step: &DecisionStep,
     ) {
         let Some(named) = self.attach_event(context, op) else { return };

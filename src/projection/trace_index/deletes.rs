@@ -21,7 +21,8 @@ impl TraceIndex {
         node: NodeId,
         op: OpId,
         part: Part,
-        (plan, needed): (&[Replica], u8),
+        plan: &[Replica],
+        needed: u8,
     ) {
         let is_before = part == Part::ReadsFirst;
         if is_before {

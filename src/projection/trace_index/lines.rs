@@ -195,13 +195,13 @@ impl TraceIndex {
             Note::Coordinates { request, part, plan, needed, writes, .. } => match part {
                 Part::Request | Part::Writes => {
                     self.on_written(request.op, writes.as_deref().filter(|it| it.crdt.is_none()));
-                    self.on_coordinates(context, node, (request, *part), plan, *needed);
+                    self.on_coordinates(context, node, request, *part, plan, *needed);
                 }
                 Part::ReadsFirst | Part::ReadsBack => {
-                    self.on_read_of_delete(context, node, request.op, *part, (plan, *needed));
+                    self.on_read_of_delete(context, node, request.op, *part, plan, *needed);
                 }
             },
-            Note::Decides(op, decision) => self.on_decision(context, (node, *op), &decision.0),
+            Note::Decides(op, decision) => self.on_decision(context, node, *op, &decision.0),
             Note::Forwards { op, to } => self.on_forwards(context, node, *op, *to),
             Note::Relays { op, relay, others } => self.on_relay(context, node, *op, *relay, others),
             Note::Unheard { op, peer } => self.on_unheard(context, node, *op, *peer),

@@ -22,7 +22,8 @@ impl TraceIndex {
         &mut self,
         context: &EventContext<'_>,
         node: NodeId,
-        (request, part): (&ClientRequest, Part),
+        request: &ClientRequest,
+        part: Part,
         plan: &[Replica],
         needed: u8,
     ) {
@@ -218,7 +219,8 @@ impl TraceIndex {
                     named.ask,
                     is_refusal,
                     context.center(center),
-                    (filled, needed),
+                    filled,
+                    needed,
                 )
             }
             (message::Outcome::Unknown, Shortfall::Answers) if self.lacks_values(&named) => {
@@ -362,7 +364,7 @@ impl TraceIndex {
             }
         }
         match &record.crdt {
-            Some(state) => _ = self.on_merged(context, (key, replica.holder), state),
+            Some(state) => _ = self.on_merged(context, key, replica.holder, state),
             None => self.compare(context, (op, key, replica.holder), before, record),
         }
     }

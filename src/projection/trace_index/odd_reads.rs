@@ -27,7 +27,7 @@ impl TraceIndex {
         initial: Option<&Value>,
     ) -> Option<Finding> {
         let read = self.ledger.get(op).filter(|it| !it.is_partial && !self.is_routine(it))?;
-        check_read(&self.ledger, (context.names.key(read.key), &self.policy), read, initial)
+        check_read(&self.ledger, context.names.key(read.key), &self.policy, read, initial)
     }
 
     /// Returns true if a read returned the key's last write, and so did every read since that write. Such a read skips

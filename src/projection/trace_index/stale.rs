@@ -64,7 +64,7 @@ impl TraceIndex {
         let (client, key) = (context.names.client(read.client), context.names.key(read.key));
         let is_deleted = self.ledger.before(op).any(|it| it.key == read.key && it.is_delete());
         let verdict = (is_deleted && !values.is_empty() && !read.is_partial)
-            .then(|| check_read(&self.ledger, (key, &self.policy), read, initial));
+            .then(|| check_read(&self.ledger, key, &self.policy, read, initial));
         let result = match verdict.flatten() {
             Some(Finding::ReturnedKey { .. }) => {
                 self.revivals.insert(op);

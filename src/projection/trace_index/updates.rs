@@ -88,7 +88,8 @@ impl TraceIndex {
     pub(super) fn on_merged(
         &mut self,
         context: &EventContext<'_>,
-        (key, node): (KeyId, NodeId),
+        key: KeyId,
+        node: NodeId,
         merged: &Rc<Crdt>,
     ) -> Option<()> {
         let merges = self.merges.get_mut(&key)?;

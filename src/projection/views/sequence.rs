@@ -103,7 +103,8 @@ impl Spacings {
         &mut self,
         context: DiagramContext<'a>,
         layout: &Layout,
-        (fit, past): (Fit, usize),
+        fit: Fit,
+        past: usize,
         left: f64,
     ) -> (DiagramContext<'a>, &Spacing) {
         let room = |scale: f64| f64::from(layout.size.width) / 10.0 / scale - MARGIN - left;
@@ -173,7 +174,7 @@ impl SequenceCache {
         if layout.presents && !extras.purpose.is_export() {
             fit_lanes(&mut layout, &heads, &lanes);
         }
-        let (context, spacing) = spacings.choose(context, &layout, (fit, past), heads.width);
+        let (context, spacing) = spacings.choose(context, &layout, fit, past, heads.width);
         let (left, offset) = (heads.width, extras.sequence.offset);
         let window = match fit {
             Fit::Scroll => Window::scrolled(&mut layout, spacing, past, left, offset),
@@ -190,7 +191,7 @@ impl SequenceCache {
                 exported.window(&mut layout, context, spacing, (left, lanes.least_height()))
             }
         };
-        Rc::new(paint(context, facts, (heads, lanes), layout, &window))
+        Rc::new(paint(context, facts, heads, lanes, layout, &window))
     }
 }
 
@@ -216,13 +217,14 @@ fn draw_figure(
         ..rows.window(&mut layout, moment.extras.sequence.row, heads.width)
     };
     let lanes = Lanes::of(context, facts, past, Some(0..past));
-    paint(context, facts, (heads, lanes), layout, &window)
+    paint(context, facts, heads, lanes, layout, &window)
 }
 
 fn paint(
     context: DiagramContext<'_>,
     facts: &Rc<Facts>,
-    (heads, mut lanes): (Heads, Lanes),
+    heads: Heads,
+    mut lanes: Lanes,
     mut layout: Layout,
     window: &Window<'_>,
 ) -> Picture {

@@ -97,8 +97,8 @@ pub(super) fn of_read(
     if r.is_some_and(|r| r.level == Level::Leader) && !scope.policy.has_leaders() {
         scope.cluster_error(&place.field("r"), NO_LEADER);
     }
-    let answers = checked(scope, ("r", 1), r, place);
-    let primaries = checked(scope, ("pr", 0), pr, place);
+    let answers = checked(scope, "r", 1, r, place);
+    let primaries = checked(scope, "pr", 0, pr, place);
     Needed { answers, primaries, stored: None }
 }
 
@@ -109,9 +109,9 @@ pub(super) fn of_write(
     (pw, dw): (Option<AmongCount>, Option<AmongCount>),
     place: &Place<'_>,
 ) -> Needed {
-    let answers = checked(scope, ("w", 1), w, place);
-    let primaries = checked(scope, ("pw", 0), pw, place);
-    let stored = checked(scope, ("dw", 0), dw, place);
+    let answers = checked(scope, "w", 1, w, place);
+    let primaries = checked(scope, "pw", 0, pw, place);
+    let stored = checked(scope, "dw", 0, dw, place);
     Needed { answers, primaries, stored }
 }
 
@@ -119,7 +119,8 @@ pub(super) fn of_write(
 /// be demonstrating the refusal. Named levels aren't checked.
 fn checked<K>(
     scope: &mut Scope<'_>,
-    (name, least): (&str, u8),
+    name: &str,
+    least: u8,
     count: Option<Count<K>>,
     place: &Place<'_>,
 ) -> Option<Level> {

@@ -64,7 +64,7 @@ pub(super) fn data_centers(
             );
         }
         centers.push(DataCenter { name: checked_name(name, place, problems), n: center.n.max(1) });
-        add_racks(&mut racks, (id, center), names, &place.field("racks"), problems);
+        add_racks(&mut racks, id, center, names, &place.field("racks"), problems);
     }
     check_all_have_racks(&racks, names, problems);
     let mut all = DataCenters::new(centers, racks, clients(given, names, problems));
@@ -102,7 +102,8 @@ fn refusal(cluster: &Cluster, given: &Given) -> Option<String> {
 
 fn add_racks(
     racks: &mut Vec<Rack>,
-    (center, given): (CenterId, &format::DataCenter),
+    center: CenterId,
+    given: &format::DataCenter,
     names: &Names,
     place: &Place<'_>,
     problems: &mut Problems,

@@ -78,7 +78,7 @@ impl Scope<'_> {
     ) -> Option<Claims> {
         let mut forms: Vec<Option<Expected>> = Vec::with_capacity(lists.len());
         for (at, steps) in lists.iter().enumerate() {
-            forms.push(trial_of(self, (steps, &against.item(at)), (given, place)));
+            forms.push(trial_of(self, steps, &against.item(at), given, place));
         }
         forms.into_iter().collect::<Option<_>>().map(Claims)
     }

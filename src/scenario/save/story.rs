@@ -39,13 +39,13 @@ pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<forma
     let more_nodes = more_nodes.map(|it| {
         let names = Names::new(it.names.clone(), scenario.setup.names.clients.clone());
         let policy = Policy { quorum: it.quorum, ..scenario.setup.policy.clone() };
-        writer.origin(scenario.preset(), &names, (&policy, it.names.len()))
+        writer.origin(scenario.preset(), &names, &policy, it.names.len())
     });
     let node_rules = node_rules.map(|rules| {
         let (mut policy, names) = (scenario.setup.policy.clone(), &scenario.setup.names);
         policy.coordinator = Coordinator::Node;
         policy.set_node_rules(rules);
-        writer.origin(scenario.preset(), names, (&policy, names.nodes.len()))
+        writer.origin(scenario.preset(), names, &policy, names.nodes.len())
     });
     Some(format::Story {
         digest: String::new(),
@@ -72,7 +72,7 @@ impl Writer<'_> {
     }
 
     /// Returns the index of a step's origin (the cluster that the step was written for). Adds the origin if it's new.
-    fn origin(&mut self, preset: &str, names: &Names, (policy, members): (&Policy, usize)) -> u32 {
+    fn origin(&mut self, preset: &str, names: &Names, policy: &Policy, members: usize) -> u32 {
         let own = &self.scenario.setup.names;
         let mut rules = Cluster::default();
         rules.set_difference(policy, &usual_policy(self.scenario, preset));
@@ -132,7 +132,7 @@ impl Writer<'_> {
 
     fn step(&mut self, step: &RecordedStep, played: PlayedStep) -> saved::StoryStep {
         let origin = &step.origin;
-        let index = self.origin(origin.preset, &origin.names, (&origin.policy, origin.members));
+        let index = self.origin(origin.preset, &origin.names, &origin.policy, origin.members);
         let mut saved = saved::StoryStep {
             step: written(&step.command, origin),
             origin: Some(index).filter(|it| *it > 0),

@@ -31,7 +31,8 @@ impl Ledger {
 
     pub(super) fn read_decision(
         &mut self,
-        (node, op): (NodeId, OpId),
+        node: NodeId,
+        op: OpId,
         (at, event): (SimTime, u32),
         step: &DecisionStep,
     ) {

@@ -31,7 +31,7 @@ impl Ledger {
                     record.told_by.clone_from(&record.answered);
                 }
             }
-            Note::Decides(op, step) => self.read_decision((node, *op), (at, event), &step.0),
+            Note::Decides(op, step) => self.read_decision(node, *op, (at, event), &step.0),
             Note::Unheard { op, .. } => self.note_repeat(*op),
             Note::Forwards { op, to } => {
                 if let Some(record) = self.ops.get_mut(op) {

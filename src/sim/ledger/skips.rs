@@ -24,7 +24,7 @@ impl OpRecord {
 impl Ledger {
     /// Marks the writes that a node dropped when it stored the write `op`, if the client of `op` had never seen them. A
     /// dropped write isn't marked if a later write builds on it.
-    pub(super) fn read_skips(&mut self, (op, event): (OpId, u32), before: &Record, after: &Record) {
+    pub(super) fn read_skips(&mut self, op: OpId, event: u32, before: &Record, after: &Record) {
         let Some(written) = after.siblings.iter().find(|it| it.origin == op) else { return };
         if written.is_contiguous() {
             return;

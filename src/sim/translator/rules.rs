@@ -50,7 +50,7 @@ impl Rules {
         let mut policy =
             Policy { placement, hash, boundary, virtual_nodes, quorum, ..self.target.clone() };
         policy.count_replicas(nodes);
-        self.carry(&usual, start, (policy, nodes), incompatibilities)
+        self.carry(&usual, start, policy, nodes, incompatibilities)
     }
 
     /// Returns `policy` with the changes from `before` to `after`, for a cluster of `nodes` nodes. Changes that don't
@@ -59,7 +59,8 @@ impl Rules {
         &self,
         before: &Policy,
         after: &Policy,
-        (mut policy, nodes): (Policy, usize),
+        mut policy: Policy,
+        nodes: usize,
         incompatibilities: &mut Vec<Incompatibility>,
     ) -> Policy {
         policy.capacity = after.capacity;

@@ -44,7 +44,7 @@ impl World {
                     && let Some(kind) = host.jobs.kind_of(&flight.envelope.message)
                 {
                     let work = Work::Message(Rc::clone(flight));
-                    return self.enqueue(node, (work, kind), flight.event, trace);
+                    return self.enqueue(node, work, kind, flight.event, trace);
                 }
                 self.deliver(node, flight, trace);
             }

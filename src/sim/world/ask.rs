@@ -14,6 +14,7 @@ use crate::dynamo::quorum::level::Needed;
 use crate::sim::client::{Client, Ended, OpKind, Pending};
 use crate::sim::command::{ClientOp, Invocation, MergeRule, WriteContext};
 use crate::sim::trace::{Connection, Trace, TraceKind};
+use crate::sim::traffic::Request;
 use crate::sim::traffic::is_shopper;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
@@ -25,6 +26,13 @@ pub(super) enum Target {
     Only(NodeId),
     /// Asks this node first, and the next node on the ring if it fails.
     First(NodeId),
+}
+
+/// What a client chooses about a request, besides its key and its body.
+pub(super) struct RequestOptions {
+    pub target: Target,
+    pub needed: Needed,
+    pub intent: Option<Rc<Intent>>,
 }
 
 impl World {
@@ -56,8 +64,9 @@ impl World {
             Some(node) if *fails_over => Target::First(node),
             Some(node) => Target::Only(node),
         };
-        let how = (target, *needed, operation.intent().map(Rc::new));
-        self.begin_request((op, *client, key, body), how, cause, trace);
+        let options =
+            RequestOptions { target, needed: *needed, intent: operation.intent().map(Rc::new) };
+        self.begin_request(Request { op, client: *client, key, body }, options, cause, trace);
     }
 
     /// Returns a named client, or the client that all shoppers share.
@@ -77,8 +86,8 @@ impl World {
 
     pub(super) fn begin_request(
         &mut self,
-        (op, client, key, mut ask): (OpId, ClientId, Key, RequestBody),
-        (target, needed, intent): (Target, Needed, Option<Rc<Intent>>),
+        Request { op, client, key, body: mut ask }: Request,
+        RequestOptions { target, needed, intent }: RequestOptions,
         cause: u32,
         trace: &mut Trace,
     ) {

@@ -33,15 +33,15 @@ impl World {
             // If the message was already held, it will now need an explicit release.
             Handling::Hold => {
                 let due_at = flight.due_at.or(flight.ends_at).or(Some(now));
-                self.reschedule(&flight, (None, due_at), handling, cause, trace);
+                self.reschedule(&flight, None, due_at, handling, cause, trace);
             }
             Handling::Release => {
                 let due = flight.due_at.or(flight.ends_at).unwrap_or(now);
-                self.reschedule(&flight, (Some(due.max(now)), None), handling, cause, trace);
+                self.reschedule(&flight, Some(due.max(now)), None, handling, cause, trace);
             }
             Handling::Delay(until) => {
                 let arriving = Rc::new(Flight { drop_reason: None, ..(*flight).clone() });
-                self.reschedule(&arriving, (Some(until.max(now)), None), handling, cause, trace);
+                self.reschedule(&arriving, Some(until.max(now)), None, handling, cause, trace);
             }
         }
     }
@@ -50,7 +50,8 @@ impl World {
     pub(super) fn reschedule(
         &mut self,
         flight: &Flight,
-        (ends_at, due_at): (Option<SimTime>, Option<SimTime>),
+        ends_at: Option<SimTime>,
+        due_at: Option<SimTime>,
         handling: Handling,
         cause: u32,
         trace: &mut Trace,

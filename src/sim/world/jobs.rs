@@ -49,7 +49,8 @@ impl World {
     pub(super) fn enqueue(
         &mut self,
         node: NodeId,
-        (work, kind): (Work, JobKind),
+        work: Work,
+        kind: JobKind,
         cause: u32,
         trace: &mut Trace,
     ) {

@@ -76,7 +76,7 @@ impl World {
             if let Dispatch::Flies(after, drop_reason, again) = self.dispatch(&flight.envelope) {
                 let flight = Flight { drop_reason, ..(*flight).clone() };
                 let ends_at = Some(self.now + after);
-                self.reschedule(&flight, (ends_at, None), Handling::Release, cause, trace);
+                self.reschedule(&flight, ends_at, None, Handling::Release, cause, trace);
                 if let Some(after) = again {
                     self.launch(flight.envelope, Some(after), None, cause, trace);
                 }

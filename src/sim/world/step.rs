@@ -144,7 +144,7 @@ impl World {
                 }
                 Effect::BackOff(op) => self.back_off(node, op, cause),
                 Effect::Queue(write) => {
-                    self.enqueue(node, (Work::Own(write), JobKind::Write), cause, trace);
+                    self.enqueue(node, Work::Own(write), JobKind::Write, cause, trace);
                 }
                 Effect::Publish(view) => published.push(view),
                 Effect::Note { note, reason } => {

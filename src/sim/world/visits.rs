@@ -1,5 +1,6 @@
 //! Runs the shop: begins visits, sends the shoppers' requests, and closes at a limit.
 
+use super::ask::RequestOptions;
 use super::ask::Target;
 use super::{Event, World};
 use crate::checked::narrow;
@@ -121,16 +122,12 @@ impl World {
     }
 
     fn ask_for_shopper(&mut self, request: Request, cause: u32, trace: &mut Trace) {
-        let Request { op, client, key, body } = request;
         let is_far = self.shop().is_some_and(|shop| shop.reloads_far)
-            && matches!(traffic::visit_of(op), Some((_, Phase::Reload)));
-        let client = if is_far { FAR_CLIENT } else { client };
-        self.begin_request(
-            (op, client, key, body),
-            (Target::Any, Needed::default(), None),
-            cause,
-            trace,
-        );
+            && matches!(traffic::visit_of(request.op), Some((_, Phase::Reload)));
+        let client = if is_far { FAR_CLIENT } else { request.client };
+        let options =
+            RequestOptions { target: Target::Any, needed: Needed::default(), intent: None };
+        self.begin_request(Request { client, ..request }, options, cause, trace);
     }
 
     /// Counts the shoppers' acknowledged cart items that went missing in this simulator step. Call it at the step's end.

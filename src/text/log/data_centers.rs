@@ -57,7 +57,8 @@ pub(crate) fn short_in_center(
     ask: RequestSubject<'_>,
     is_refusal: bool,
     center: &str,
-    (filled, needed): (u8, u8),
+    filled: u8,
+    needed: u8,
 ) -> String {
     let of = ask.of();
     match is_refusal {

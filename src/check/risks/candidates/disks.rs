@@ -88,12 +88,12 @@ pub(super) fn lost(roles: &Roles) -> Vec<Candidate> {
     orders.order_by_key(|it| it.1);
     let mut all = match shortcut {
         Some(Cause::ReplicaCountsTwice) => Vec::from_iter(counted_twice(roles)),
-        Some(cause) => with_others_down(cause, (&orders[0].0, fewest), roles),
+        Some(cause) => with_others_down(cause, &orders[0].0, fewest, roles),
         None => Vec::new(),
     };
     let (order, count) = (&orders[0].0, orders[0].1.max(1));
-    all.extend(with_copies_lost((order, count), roles));
-    all.extend(with_others_down(Cause::FewCopies(count), (order, count), roles));
+    all.extend(with_copies_lost(order, count, roles));
+    all.extend(with_others_down(Cause::FewCopies(count), order, count, roles));
     let losses: &[Loss] = match policy.uses_stand_ins() {
         true => &[Loss::AtOnce, Loss::WithOutage, Loss::WhenQuiet],
         false => &[Loss::AtOnce, Loss::WhenQuiet],
@@ -111,7 +111,7 @@ pub(super) fn lost(roles: &Roles) -> Vec<Candidate> {
 
 /// Builds a run to try, in which a put succeeds but reaches only the first `count` replicas in `order`. Its messages to the
 /// others are dropped. Returns `None` if that would drop no message, or more than `LOST_COPIES_MAX`.
-fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option<Saved> {
+fn with_copies_lost(order: &[NodeId], count: usize, roles: &Roles) -> Option<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
     let (via, kind) = (holders[0], Some(MessageKind::Put));
     let sender = match roles.policy().client_coordinates(false) {
@@ -132,7 +132,7 @@ fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option
 
 /// Returns runs to try, in which a put succeeds with only the first `count` replicas in `order` up. Some of the runs take
 /// the stand-ins down too.
-fn with_others_down(cause: Cause, (order, count): (&[NodeId], usize), roles: &Roles) -> Vec<Saved> {
+fn with_others_down(cause: Cause, order: &[NodeId], count: usize, roles: &Roles) -> Vec<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
     let (via, policy) = (holders[0], roles.policy());
     let mut outages = vec![others.to_vec()];

@@ -154,7 +154,7 @@ impl Node {
         effects.note(Note::TakesOver { key: key.id, term });
         self.ask_silent(env, key, effects);
         let own = self.store.get(key.id, Replica::own(self.id)).cloned();
-        self.add_promise(env, self.id, (key, term), own, effects);
+        self.add_promise(env, self.id, key, term, own, effects);
     }
 
     /// Sends the current phase's message to the replicas that haven't responded.
@@ -198,7 +198,8 @@ impl Node {
         &mut self,
         env: Env<'_>,
         from: Endpoint,
-        (key, term): (Key, Term),
+        key: Key,
+        term: Term,
         version: RingVersion,
         effects: &mut Effects,
     ) {
@@ -261,7 +262,8 @@ impl Node {
         &mut self,
         env: Env<'_>,
         node: NodeId,
-        (key, term): (Key, Term),
+        key: Key,
+        term: Term,
         record: Option<Rc<Record>>,
         effects: &mut Effects,
     ) {
@@ -314,7 +316,8 @@ impl Node {
         &mut self,
         env: Env<'_>,
         node: NodeId,
-        (key, term): (Key, Term),
+        key: Key,
+        term: Term,
         home: &Record,
         effects: &mut Effects,
     ) {

@@ -45,7 +45,7 @@ impl Node {
             // The data centers that don't vote need the value too.
             let others = asked.filter(|node| !it.asked.contains(node));
             let all: Vec<NodeId> = it.asked.iter().copied().chain(others).collect();
-            self.send_commit(&it, &all, (it.ballot, &update), effects);
+            self.send_commit(&it, &all, it.ballot, &update, effects);
             return Some(it);
         }
         let step = DecisionStep::Begins {
@@ -58,7 +58,7 @@ impl Node {
             is_inherited: false,
         };
         effects.decides(request.op, step);
-        self.replicate(env, (request, &update), plan, None, effects);
+        self.replicate(env, request, &update, plan, None, effects);
         if let Some(work) = self.volatile.work.get_mut(&request.op) {
             work.deadline = it.deadline;
         }
@@ -77,7 +77,7 @@ impl Node {
         let lacks = promises
             .filter(|(_, past)| past.committed.as_ref().is_none_or(|known| known.ballot < *ballot));
         let lagging: Rc<[NodeId]> = lacks.map(|(node, _)| *node).collect();
-        self.send_commit(it, &lagging, (*ballot, update.as_ref()?), effects);
+        self.send_commit(it, &lagging, *ballot, update.as_ref()?, effects);
         (!lagging.is_empty()).then_some(lagging)
     }
 
@@ -85,7 +85,8 @@ impl Node {
         &self,
         it: &Transaction,
         to: &[NodeId],
-        (ballot, update): (Ballot, &Rc<Record>),
+        ballot: Ballot,
+        update: &Rc<Record>,
         effects: &mut Effects,
     ) {
         let (op, key, purpose) = (Some(it.request.op), it.request.key, Purpose::Commit(ballot));
@@ -114,11 +115,12 @@ impl Node {
     pub(in crate::dynamo::node) fn commit_answered(
         &mut self,
         env: Env<'_>,
-        (op, ballot): (OpId, Ballot),
+        op: OpId,
+        ballot: Ballot,
         replica: Replica,
         effects: &mut Effects,
     ) {
-        if let Some(it) = self.take_awaiting(op, (Phase::Commit, ballot), replica.holder) {
+        if let Some(it) = self.take_awaiting(op, Phase::Commit, ballot, replica.holder) {
             let next = self.count(env, it, replica.holder, effects);
             return self.keep_transaction(next);
         }

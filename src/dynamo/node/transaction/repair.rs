@@ -39,12 +39,12 @@ impl Node {
         match env.cluster.policy.read_repair {
             _ if stale.is_empty() => {}
             ReadRepair::None => {}
-            ReadRepair::Async => self.send_repairs(op, key, &stale, (None, false), effects),
+            ReadRepair::Async => self.send_repairs(op, key, &stale, None, false, effects),
             ReadRepair::Blocking => {
                 it.repairing = stale.iter().map(|repair| repair.replica.holder).collect();
                 it.agreed.retain(|node| !it.repairing.contains(node));
                 it.asked_at = env.now;
-                self.send_repairs(op, key, &stale, (Some(it.filled()), false), effects);
+                self.send_repairs(op, key, &stale, Some(it.filled()), false, effects);
                 return Some(it);
             }
         }
@@ -57,7 +57,8 @@ impl Node {
         &mut self,
         env: Env<'_>,
         mut it: Transaction,
-        (from, copy): (NodeId, Option<&Rc<Record>>),
+        from: NodeId,
+        copy: Option<&Rc<Record>>,
         effects: &mut Effects,
     ) -> Next {
         if it.repairing.contains(&from) {
@@ -68,7 +69,7 @@ impl Node {
         };
         it.repairing.push(from);
         let (op, key) = (it.request.op, it.request.key);
-        self.send_repairs(op, key, &[repair], (Some(it.filled()), false), effects);
+        self.send_repairs(op, key, &[repair], Some(it.filled()), false, effects);
         Some(it)
     }
 

@@ -97,7 +97,7 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
                 [holding.events.start, holding.events.end].map(|it| ticks.place(it));
             let area = Area { left, width: right - left, ..row(at) };
             let end = (holding.events.end == replicas.now).then_some(room.right());
-            draw_holding(layout, subject, holding, (area, end, &crossings), drawing);
+            draw_holding(layout, subject, holding, area, end, &crossings, drawing);
         }
     }
     for (_, tail, tip) in answers {
@@ -117,7 +117,9 @@ fn draw_holding(
     layout: &Layout,
     subject: &Subject,
     holding: &Holding,
-    (area, end, crossings): (Area, Option<i32>, &[i32]),
+    area: Area,
+    end: Option<i32>,
+    crossings: &[i32],
     drawing: &mut Drawing,
 ) {
     if area.width <= 0 {

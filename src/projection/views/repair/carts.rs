@@ -103,7 +103,8 @@ fn chips(
 fn value_lines(
     moment: ViewMoment<'_>,
     pair: &Pair<'_>,
-    (side, key): (usize, Key),
+    side: usize,
+    key: Key,
     font: Font,
     room: i32,
     most: usize,
@@ -163,7 +164,7 @@ fn lines(
             let heading = fitting(words::cart_heading(name, earlier.as_deref()), room)
                 .unwrap_or_else(|| plain.shortened_among(name, &names, room));
             rows.push((heading, String::new()));
-            let lines = value_lines(moment, pair, (side, *key), bold, room, free - 1);
+            let lines = value_lines(moment, pair, side, *key, bold, room, free - 1);
             rows.extend(lines.into_iter().map(|line| (String::new(), line)));
         } else {
             let rest =

@@ -9,15 +9,17 @@ use crate::scenario::place::Place;
 
 pub(super) fn trial(scope: &mut Scope<'_>, given: &Trial, place: &Place<'_>) -> Option<Expected> {
     let (steps, expect) = (place.field("do"), place.field("expect"));
-    trial_of(scope, (&given.steps, &steps), (&given.expect, &expect))
+    trial_of(scope, &given.steps, &steps, &given.expect, &expect)
 }
 
 /// Compiles a trial: extra steps that play in a copy of the run, and the expectations to check there. Each list comes with
 /// its location in the file.
 pub(in crate::scenario::compile) fn trial_of(
     scope: &mut Scope<'_>,
-    (given, steps): (&[ScenarioStep], &Place<'_>),
-    (expect, place): (&[Expect], &Place<'_>),
+    given: &[ScenarioStep],
+    steps: &Place<'_>,
+    expect: &[Expect],
+    place: &Place<'_>,
 ) -> Option<Expected> {
     if given.is_empty() {
         scope.error(steps, "the trial is empty; add at least one step");

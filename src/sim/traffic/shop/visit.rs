@@ -98,7 +98,7 @@ impl Shop {
         let Some(mut visit) = self.visits.remove(&number) else { return Next::Leave };
         self.front.held.remove(&visit.key.id);
         let (fate, next) = match reply.filter(|reply| reply.outcome == Outcome::Ok) {
-            Some(reply) => self.succeed(&mut visit, (number, phase), reply.record.as_ref(), now),
+            Some(reply) => self.succeed(&mut visit, number, phase, reply.record.as_ref(), now),
             None => {
                 if phase == Phase::Save {
                     self.cart_mut(visit.cart).end_put(number, false);
@@ -124,7 +124,8 @@ impl Shop {
     fn succeed(
         &mut self,
         visit: &mut Visit,
-        (number, phase): (u32, Phase),
+        number: u32,
+        phase: Phase,
         copy: Option<&Rc<Record>>,
         now: SimTime,
     ) -> (Fate, Next) {
