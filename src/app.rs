@@ -48,13 +48,13 @@ mod update;
 pub mod verdicts;
 mod visit;
 
+pub use crate::depiction::StageView as PageView;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::dynamo::crdt::DataType;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::lesson::Rule;
 pub(crate) use crate::load::decode_fragment;
 pub(crate) use crate::scenario::format::MoveWord;
-pub use crate::scene::StageView as PageView;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::sim::names::without_overrides;
 pub(crate) use actions::updates::UpdateMsg;

@@ -32,8 +32,8 @@ pub(crate) use stage::{Part, SlideStyle};
 pub use svg::embed_code;
 pub(crate) use zip::{CRC, pack as pack_zip};
 
+use crate::depiction::Depiction;
 use crate::projection::View;
-use crate::scene::Scene;
 use crate::sim::names::contained;
 use crate::text::page::export as words;
 
@@ -118,19 +118,19 @@ pub enum Content {
     Png(Picture),
 }
 
-/// Renders the scene's stage as an SVG document, at the scene's size and on white.
-pub fn svg(scene: &Scene) -> String {
-    on_white(scene).svg()
+/// Renders the depiction's stage as an SVG document, at the depiction's size and on white.
+pub fn svg(depiction: &Depiction) -> String {
+    on_white(depiction).svg()
 }
 
-pub(crate) fn on_white(scene: &Scene) -> Picture {
-    stage::draw(scene, Look::White)
+pub(crate) fn on_white(depiction: &Depiction) -> Picture {
+    stage::draw(depiction, Look::White)
 }
 
-/// Draws the scene's stage at the scene's size, without a background.
+/// Draws the depiction's stage at the depiction's size, without a background.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn transparent(scene: &Scene, look: Look) -> Picture {
-    let mut picture = stage::draw(scene, look);
+pub(crate) fn transparent(depiction: &Depiction, look: Look) -> Picture {
+    let mut picture = stage::draw(depiction, look);
     picture.elements.remove(0);
     picture
 }

@@ -21,8 +21,8 @@ pub(crate) mod work;
 pub(crate) use assignment::Assignment;
 pub(crate) use library::Library;
 
+use crate::depiction::PracticeKind;
 use crate::scenario::Edition;
-use crate::scene::PracticeKind;
 use crate::text::page;
 use practice::Exercise;
 

@@ -89,6 +89,8 @@ mod checked;
 #[cfg(not(target_arch = "wasm32"))]
 #[warn(dead_code)]
 pub mod cli;
+#[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
+mod depiction;
 pub mod dynamo;
 #[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
 mod export;
@@ -104,8 +106,6 @@ mod projection;
 mod question;
 mod run;
 pub mod scenario;
-#[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
-mod scene;
 pub mod sim;
 mod sort;
 mod stage_view;

@@ -25,11 +25,11 @@ pub(crate) use print::{Ending, line_of, print, setup_lines};
 pub(crate) use results::{LineResult, StoryResults, skip_reasons};
 pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students, is_private};
 
+use crate::depiction::ValueKind;
 use crate::limits::TEACHER_LINES_MAX;
 use crate::limits::{LINK_SETTINGS_MAX, SCENARIO_BYTES_MAX};
 use crate::scenario::TeacherLine;
 use crate::scenario::{Problem, ProblemKind, Scenario};
-use crate::scene::ValueKind;
 use crate::sim::story::{EVENTS_MAX, PlayedRun, RecordedStep, STEPS_MAX, StepId, Story};
 use crate::sim::world::World;
 use crate::text::forms::Form;

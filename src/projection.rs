@@ -1,4 +1,4 @@
-//! Turns a history, a time and a selection into the plain values of `crate::scene`. Counts come from the
+//! Turns a history, a time and a selection into the plain values of `crate::depiction`. Counts come from the
 //! engine and are never recomputed here.
 //!
 //! `trace_index` reads each trace event once. The other modules combine that index with the selection and the
@@ -53,7 +53,7 @@ mod waits;
 mod ways;
 pub(crate) mod why;
 
-pub use cache::{SceneCache, whole_log};
+pub use cache::{DepictionCache, whole_log};
 pub(crate) use cargo::arrow_texts;
 pub use clocks::clock_entry;
 pub use flights::CROSS;
@@ -68,4 +68,4 @@ pub use timeline::{Stretch, TimeWindow};
 pub use view::{Selection, View};
 pub(crate) use views::{nodes_at, place_buttons, versions::lanes};
 #[cfg(test)]
-pub(crate) use {cache::scene, timeline::Zoom};
+pub(crate) use {cache::depiction, timeline::Zoom};

@@ -1,4 +1,4 @@
-//! Yew components that render a `Scene` and send `Msg` values. They contain no simulation logic. Colors and
+//! Yew components that render a `Depiction` and send `Msg` values. They contain no simulation logic. Colors and
 //! sizes live in the style sheets under `www/`, and strings in `text`.
 //!
 //! The struct component `app::App` owns the `Model`. Its descendants are function components that receive

@@ -10,7 +10,7 @@ use crate::app::outbox::Outbox;
 use crate::app::sequence::Scroll;
 use crate::app::sequence::SequenceMsg;
 use crate::app::time_travel::travel::Reviser;
-use crate::scene::{OldArrival, Point};
+use crate::depiction::{OldArrival, Point};
 use crate::sim::command::Command;
 use crate::sim::flight::FlightId;
 use crate::sim::story::{Fate, FinishedFlight, Milestone};
@@ -125,7 +125,7 @@ impl ChangeLine {
 impl Picked {
     fn of(run: &OpenRun, message: u64, menu: Option<Point>) -> Option<Self> {
         let finished = FinishedFlight::of(run.document.history(), FlightId(message))?;
-        let mut cache = run.caches.scene.borrow_mut();
+        let mut cache = run.caches.depiction.borrow_mut();
         let (names, ledger) = (run.document.world().names(), cache.ledger(run.document.history()));
         let key = names.key_or_unused(&run.selection.key).id;
         let is_shown = |milestone: &Milestone| match milestone {

@@ -7,8 +7,8 @@ use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
 use crate::app::{CompareMsg, Panel, Tone};
 use crate::check::sweep::Sweep;
+use crate::depiction::SettingsTable;
 use crate::projection::compare;
-use crate::scene::SettingsTable;
 use crate::text::page::compare::MANUAL;
 use std::rc::Rc;
 #[cfg(any(target_arch = "wasm32", test))]

@@ -13,7 +13,7 @@ mod story;
 mod summary;
 
 use crate::app::state::header::Header;
-use crate::scene::StageView;
+use crate::depiction::StageView;
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::key_types::KeyTypes;
 use crate::sim::world::World;

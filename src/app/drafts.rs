@@ -1,7 +1,7 @@
 //! Client input that hasn't been submitted yet.
 
+use crate::depiction::ValueKind;
 use crate::dynamo::crdt::DataType;
-use crate::scene::ValueKind;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! Built-in example scenarios.
 
-use crate::scene::StageView;
+use crate::depiction::StageView;
 use crate::text::page::lecture::{self as words, DemoWords, Points};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,8 +54,7 @@ pub(crate) fn meant_example(name: &str) -> Result<&'static Example, String> {
     })
 }
 
-/// A prepared run for a lecture, also called a demo. Playback waits for the lecturer at each of its cues. It's unrelated to
-/// [`Scene`](crate::scene::Scene), which is everything that one frame draws.
+/// A prepared run for a lecture, also called a demo. Playback waits for the lecturer at each of its cues.
 #[derive(Clone, Copy, Debug)]
 pub struct LectureScene {
     pub example: Example,

@@ -6,8 +6,8 @@ use crate::app::actions::commands::Commander;
 use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
 use crate::app::state::first_minute::FirstMinute;
+use crate::depiction::{Beat, FirstMinuteDepiction, Spotlight};
 use crate::dynamo::ids::{ClientId, NodeId};
-use crate::scene::{Beat, FirstMinuteScene, Spotlight};
 use crate::sim::command::Command;
 use crate::sim::world::World;
 use crate::text::page::first_minute::{self as words, Facts};
@@ -20,7 +20,7 @@ const WAIT_STEPS_MAX: u64 = 1_000;
 
 impl FirstMinute {
     /// Returns the text and highlights of the intro.
-    pub(super) fn scene(&self, world: &World) -> Option<FirstMinuteScene> {
+    pub(super) fn depiction(&self, world: &World) -> Option<FirstMinuteDepiction> {
         let FirstMinute { beat, ref replicas, pressed, stand_in, is_replay, .. } = *self;
         let names = world.names();
         let quorum = world.cluster().policy.quorum;
@@ -45,7 +45,7 @@ impl FirstMinute {
         let [headline, detail] = words::lines(beat, &facts).map(Into::into);
         let onward = words::onward(beat, &facts).map(Into::into);
         let light = Spotlight { nodes, clients, ..Spotlight::default() };
-        Some(FirstMinuteScene { beat, headline, detail, onward, light })
+        Some(FirstMinuteDepiction { beat, headline, detail, onward, light })
     }
 }
 

@@ -6,6 +6,7 @@ use super::state::header::Header;
 use super::{ClusterMsg, Tone};
 use crate::app::outbox::Refusal;
 use crate::checked::saturate;
+use crate::depiction::{Chance, Classic, Route};
 use crate::dynamo::policy::{
     KEYSPACE_PRESET, Knob, KnobValue, Policy, Quorum, QuorumCount, QuorumMode, System, Topology,
 };
@@ -14,7 +15,6 @@ use crate::limits::{REPLICAS_MAX, RUN_US_MAX};
 use crate::projection;
 use crate::scenario::format::Nodes;
 use crate::scenario::{self, NewCluster, Problem, Scenario, SetupEdit, why_clients_conflict};
-use crate::scene::{Chance, Classic, Route};
 use crate::sim::latency::{Latency, LatencyKind};
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::{Network, Probability};

@@ -1,7 +1,7 @@
 //! Plays a teacher's lecture. Each part has its own link, so a reload stays in it.
 //!
 //! A part is a lesson or a *demo*: a prepared run that waits for the lecturer before each cue. The page, links
-//! and files call a demo a "scene". In the code, that word means the projection's picture.
+//! and files call a demo a "scene".
 
 mod cues;
 pub(super) mod demo;

@@ -31,7 +31,7 @@ pub(crate) struct LoadPanel {
     pub has_capacity: bool,
     /// The target of the slow-down button, as (node ID, name, whether it already has its own capacity).
     pub slowable: Option<(u16, Rc<str>, bool)>,
-    pub plot: Option<Rc<crate::scene::ScalePlot>>,
+    pub plot: Option<Rc<crate::depiction::ScalePlot>>,
     pub is_outdated: bool,
     /// Whether nodes can be added to measure scaling. False with racks or data centers, where there's no single way to
     /// add them.

@@ -58,7 +58,7 @@ pub enum Msg {
     Sequence(super::sequence::SequenceMsg),
     Change(super::change::ChangeMsg),
     /// Chooses whether clients write carts or numbers.
-    Values(crate::scene::ValueKind),
+    Values(crate::depiction::ValueKind),
     Wait(WaitMsg),
     Loading(super::runs::open::StopLoading),
     Story(super::story::StoryMsg),

@@ -17,8 +17,8 @@ pub(crate) struct SpeakerNotes {
 impl SpeakerNotes {
     /// Returns what the speaker's window shows, or `None` outside lessons and lecture scenes.
     pub(crate) fn of(model: &Model) -> Option<Self> {
-        if let Some((open, scene)) = model.run.mode.lesson().zip(model.lesson()) {
-            let card = &scene.card;
+        if let Some((open, depiction)) = model.run.mode.lesson().zip(model.lesson()) {
+            let card = &depiction.card;
             let step = lesson::step(card.step.min(card.steps), card.steps);
             return Some(Self {
                 title: format!("{} · {step}", isolated(&card.title)).into(),
@@ -62,7 +62,7 @@ impl SpeakerNotes {
 mod tests {
     use super::SpeakerNotes;
     use crate::app::{FileMsg, LessonMsg, Model, TimeMsg, update};
-    use crate::scene::LessonPart;
+    use crate::depiction::LessonPart;
 
     #[test]
     fn notes_follow_the_lesson_and_then_the_demo() {

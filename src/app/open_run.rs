@@ -29,8 +29,8 @@ use crate::app::story::StoryEditor;
 use crate::app::time_travel::motion::Motion;
 use crate::app::time_travel::play::RunPlayer;
 use crate::app::time_travel::travel::Reviser;
+use crate::depiction::SystemPanel;
 use crate::projection::{self, Selection};
-use crate::scene::SystemPanel;
 use crate::sim::history::{History, TakenBack};
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -180,12 +180,12 @@ impl OpenRun {
 impl OpenRun {
     pub(super) fn motion(&self) -> Motion<'_> {
         let Self { document, mode, selection, playback, caches, .. } = self;
-        Motion { document, mode, selection, playback, cache: &caches.scene }
+        Motion { document, mode, selection, playback, cache: &caches.depiction }
     }
 
     pub(crate) fn forms(&self) -> ClientForms<'_> {
         let Self { document, mode, editor, selection, caches, .. } = self;
-        ClientForms { document, mode, editor, selection, cache: &caches.scene }
+        ClientForms { document, mode, editor, selection, cache: &caches.depiction }
     }
 
     pub(super) fn editing(&self) -> Editing<'_> {

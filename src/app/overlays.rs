@@ -6,8 +6,8 @@ use crate::app::state::side_by_side::SideBySide;
 use crate::app::state::why::{Comparison, Why};
 use crate::app::{Speed, TimeMsg};
 use crate::check::why::{Inquiry, Question};
+use crate::depiction::{self, SystemReplay, WhyPanel};
 use crate::projection::{Selection, systems, why};
-use crate::scene::{self, SystemReplay, WhyPanel};
 use crate::sim::history::History;
 use crate::sim::story::PlayedStory;
 use crate::text::why as words;
@@ -37,8 +37,8 @@ impl Overlays {
         self.why.as_ref().map(|why| Rc::clone(&why.panel))
     }
 
-    pub(crate) fn comparison(&self) -> Option<Rc<scene::Comparison>> {
-        self.sides()?.scene.clone()
+    pub(crate) fn comparison(&self) -> Option<Rc<depiction::Comparison>> {
+        self.sides()?.depiction.clone()
     }
 
     /// Returns true if the playback controls and animation frames drive the side-by-side view instead of the run.
@@ -54,7 +54,7 @@ impl Overlays {
     pub(crate) fn system_replay(&self) -> Option<SystemReplay> {
         let it = self.other_system.as_deref()?;
         let worlds = it.sides.runs.each_ref().map(|run| &**run.history.world());
-        let is_built = it.sides.scene.is_some();
+        let is_built = it.sides.depiction.is_some();
         let has_traffic = it.sides.runs[0].history.edge_world().shop().is_some();
         Some(SystemReplay {
             presets: it.presets,
@@ -81,7 +81,7 @@ impl Overlays {
     /// Returns true while `WhyMsg::Work` has something to do.
     pub(crate) fn has_forks_to_run(&self) -> bool {
         self.why.as_ref().is_some_and(|why| !why.inquiry.is_done())
-            || self.sides().is_some_and(|sides| sides.scene.is_none())
+            || self.sides().is_some_and(|sides| sides.depiction.is_none())
     }
 
     /// Opens the explanation that answers `question` at the playhead. Returns false if there is none.
@@ -143,13 +143,13 @@ impl Overlays {
 
     pub(super) fn run_forks(&mut self, history: &History) {
         if let Some(replay) = &mut self.other_system
-            && replay.sides.scene.is_none()
+            && replay.sides.depiction.is_none()
         {
             return replay.build(history);
         }
         let Some(why) = self.why.as_deref_mut() else { return };
         if let Some(comparison) = &mut why.comparison
-            && comparison.sides.scene.is_none()
+            && comparison.sides.depiction.is_none()
         {
             return comparison.build(&why.inquiry, SLICE_STEPS);
         }

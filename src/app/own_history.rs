@@ -5,11 +5,11 @@ use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
 use crate::check::consistency::notation::{self, TypedHistory};
 use crate::check::consistency::{Access, Consistency, Judged, LADDER, PAGE_STEPS_MAX, readable};
-use crate::link;
-use crate::scene::{
-    BarEnd, Guarantee, Handle, HistoryAction, HistoryFocus, Point, RungChoice, Scene, StageAction,
-    StageView,
+use crate::depiction::{
+    BarEnd, Depiction, Guarantee, Handle, HistoryAction, HistoryFocus, Point, RungChoice,
+    StageAction, StageView,
 };
+use crate::link;
 use crate::text::history as words;
 use crate::text::page::history::EXAMPLE;
 use std::collections::BTreeMap;
@@ -191,11 +191,11 @@ impl HistoryForm {
         HistoryFocus { choice: choice.or(focus.choice), ..focus }
     }
 
-    /// `scene` is the picture in which the user acted.
+    /// `depiction` is the picture in which the user acted.
     pub(super) fn update(
         &mut self,
         msg: HistoryMsg,
-        scene: &Scene,
+        depiction: &Depiction,
         run: &mut OpenRun,
         outbox: &mut Outbox,
     ) {
@@ -212,7 +212,7 @@ impl HistoryForm {
             HistoryMsg::Choose(choice) => run.selection.rung = Some(choice),
             HistoryMsg::NextValue(read) => _ = self.next_value(read),
             HistoryMsg::Nudge(handle, is_later) => {
-                let mut times = times_in(scene).into_keys();
+                let mut times = times_in(depiction).into_keys();
                 let next = if is_later {
                     times.find(|it| *it > handle.time)
                 } else {
@@ -221,7 +221,7 @@ impl HistoryForm {
                 next.and_then(|time| self.move_end(handle, time));
             }
             HistoryMsg::Drag(handle, to) => {
-                let times = self.drag.take().unwrap_or_else(|| times_in(scene));
+                let times = self.drag.take().unwrap_or_else(|| times_in(depiction));
                 let place = if handle.is_upright { to.y } else { to.x };
                 let nearest = times.iter().min_by_key(|it| it.1.abs_diff(place));
                 nearest.and_then(|(time, _)| self.move_end(handle, *time));
@@ -234,9 +234,9 @@ impl HistoryForm {
 
 /// Returns the times that one end of a request's bar can move to, each with its position in the picture. They're the
 /// times already in the history, plus one unit before and after each.
-fn times_in(scene: &Scene) -> BTreeMap<u64, i32> {
+fn times_in(depiction: &Depiction) -> BTreeMap<u64, i32> {
     let mut used = BTreeMap::new();
-    for button in &scene.stage.drawing.buttons {
+    for button in &depiction.stage.drawing.buttons {
         if let StageAction::History(HistoryAction::Move(handle)) = button.action {
             used.entry(handle.time).or_insert(handle.place);
         }

@@ -2,8 +2,8 @@
 
 use super::{Msg, TimeMsg};
 use crate::app::document::Document;
+use crate::depiction::{Cure, Depiction};
 use crate::dynamo::policy::Knob;
-use crate::scene::{Cure, Scene};
 
 pub(crate) struct RepairOffer {
     /// The two messages to send if the user accepts the offer: one switches anti-entropy on, and the other plays to the
@@ -12,8 +12,8 @@ pub(crate) struct RepairOffer {
 }
 
 impl RepairOffer {
-    pub(crate) fn of(scene: &Scene, document: &Document) -> Option<Self> {
-        if scene.headline.as_ref()?.cure != Some(Cure::AntiEntropy) {
+    pub(crate) fn of(depiction: &Depiction, document: &Document) -> Option<Self> {
+        if depiction.headline.as_ref()?.cure != Some(Cure::AntiEntropy) {
             return None;
         }
         let switch = document.switch_on(Knob::AntiEntropy)?;

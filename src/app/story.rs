@@ -262,7 +262,7 @@ impl StoryEditor<'_> {
         let list = self.outline().step_list();
         let op = list.rows.iter().find(|it| it.id == id)?.request;
         if let Some(request) = op.and_then(|op| {
-            self.caches.scene.get_mut().ledger(self.document.history()).get(OpId(op))
+            self.caches.depiction.get_mut().ledger(self.document.history()).get(OpId(op))
         }) {
             self.selection.key = Rc::clone(self.document.world().names().key(request.key));
         }

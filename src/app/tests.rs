@@ -1,4 +1,4 @@
-//! Property tests: no message sequence panics, and the scene depends only on the run, playhead and selection,
+//! Property tests: no message sequence panics, and the depiction depends only on the run, playhead and selection,
 //! not on navigation history or caching.
 
 mod badges;
@@ -54,11 +54,11 @@ use super::{
     PutAnswer, Speed, TimeMsg, ViewMsg, WindowMove, update,
 };
 use crate::check::risks::Risk;
+use crate::depiction::{Chance, End, Extras, LinkChange, Route, Size};
 use crate::dynamo::policy::PRESETS;
 use crate::effort;
 use crate::export::svg;
-use crate::projection::{SceneCache, View};
-use crate::scene::{Chance, End, Extras, LinkChange, Route, Size};
+use crate::projection::{DepictionCache, View};
 use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::story::{Direction, StepId, Timing};
@@ -210,7 +210,7 @@ fn view_messages() -> impl Strategy<Value = ViewMsg> {
         1 => prop::option::of(0_u64..60).prop_map(ViewMsg::SelectMessage),
         1 => prop::option::of(0_u32..9).prop_map(ViewMsg::SelectRequest),
         1 => any::<bool>().prop_map(ViewMsg::ShowBackground),
-        1 => size().prop_map(|size| ViewMsg::FitStage(size, crate::scene::StageNeeds::default())),
+        1 => size().prop_map(|size| ViewMsg::FitStage(size, crate::depiction::StageNeeds::default())),
         1 => size().prop_map(ViewMsg::ResizeTimeline),
         1 => (0_u32..9).prop_map(ViewMsg::DismissNotice),
         4 => window_moves().prop_map(ViewMsg::MoveWindow),
@@ -335,11 +335,11 @@ fn messages(changes: u32) -> impl Strategy<Value = Vec<Msg>> {
     prop::collection::vec(any, 1..60)
 }
 
-fn fresh(model: &Model) -> crate::scene::Scene {
+fn fresh(model: &Model) -> crate::depiction::Depiction {
     let (history, selection) = (model.history(), &model.run.selection);
-    let mut cache = SceneCache::default();
+    let mut cache = DepictionCache::default();
     cache.show(Extras { values: model.values(), ..model.extras() });
-    cache.scene_for(&View { history, time: model.time(), selection }, model.occasion())
+    cache.depiction_for(&View { history, time: model.time(), selection }, model.occasion())
 }
 
 fn carts(model: &Model) -> Vec<Vec<Rc<str>>> {
@@ -373,7 +373,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: effort::small_or(8, 160), rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages(8)) {
+    fn no_message_panics_and_cached_depictions_match_fresh_ones(all in messages(8)) {
         let mut model = Model::new();
         for msg in all {
             send(&mut model, msg);
@@ -383,17 +383,17 @@ proptest! {
             let world = model.history().world();
             prop_assert!(world.now() <= model.time());
             prop_assert!(model.history().next_at().is_none_or(|next| model.time() <= next));
-            prop_assert_eq!(&*model.scene(), &fresh(&model));
+            prop_assert_eq!(&*model.depiction(), &fresh(&model));
         }
-        let (before, now, window) = (model.scene(), model.position().now, model.run.selection.window);
+        let (before, now, window) = (model.depiction(), model.position().now, model.run.selection.window);
         let cursor = model.history().cursor();
         update(&mut model, TimeMsg::JumpToStart);
-        let _ = model.scene();
+        let _ = model.depiction();
         model.run.playhead().seek(crate::sim::story::Stop { at: now, cursor });
         model.run.selection.window = window;
         model.run.refresh();
-        prop_assert_eq!(&*model.scene(), &*before);
-        prop_assert_eq!(svg(&model.scene()), svg(&before));
+        prop_assert_eq!(&*model.depiction(), &*before);
+        prop_assert_eq!(svg(&model.depiction()), svg(&before));
     }
 
     #[test]

@@ -45,7 +45,7 @@ pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snaps
 impl Model {
     fn handle(&mut self, msg: Msg) {
         match msg {
-            // A slice of the replays changes nothing else, so the scene stays cached.
+            // A slice of the replays changes nothing else, so the depiction stays cached.
             Msg::Compare(CompareMsg::Work) => {
                 self.run.update_compare(CompareMsg::Work, &mut self.outbox);
                 if self.run.load.measurement.as_mut().is_some_and(|it| it.work()) {
@@ -225,8 +225,8 @@ impl Model {
                 false
             }
             Msg::History(msg) => {
-                let scene = self.scene();
-                return self.history_form.update(msg, &scene, &mut self.run, &mut self.outbox);
+                let depiction = self.depiction();
+                return self.history_form.update(msg, &depiction, &mut self.run, &mut self.outbox);
             }
             Msg::Lesson(msg) => {
                 if matches!(msg, LessonMsg::ShowTab(_)) {
@@ -367,7 +367,7 @@ impl Model {
             ViewMsg::MoveWindow(change) => {
                 let is_fit = change == WindowMove::Fit;
                 let request =
-                    if is_fit { self.scene().request.as_ref().map(|it| it.op) } else { None };
+                    if is_fit { self.depiction().request.as_ref().map(|it| it.op) } else { None };
                 Window::of(&mut self.run).change(change, request);
             }
             ViewMsg::PointAtMessage(message) => self.run.timeline.pointed = message,
@@ -379,10 +379,11 @@ impl Model {
         let question = match msg {
             WhyMsg::Ask(question) => Some(question),
             WhyMsg::AskAbout(op) => {
-                let ledger = self.run.caches.scene.get_mut().ledger(self.run.document.history());
+                let ledger =
+                    self.run.caches.depiction.get_mut().ledger(self.run.document.history());
                 Some(Question::about_request(OpId(op), ledger, self.run.document.world()))
             }
-            WhyMsg::AskAboutStage => self.scene().headline.as_ref().and_then(|it| it.question),
+            WhyMsg::AskAboutStage => self.depiction().headline.as_ref().and_then(|it| it.question),
             WhyMsg::Work => return self.run.overlays.run_forks(self.run.document.history()),
             WhyMsg::Close => return self.run.overlays.close(),
             WhyMsg::Compare(index) => {

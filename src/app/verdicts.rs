@@ -3,9 +3,9 @@
 use crate::app::open_run::OpenRun;
 use crate::check::findings::{Finding, Findings};
 use crate::check::why::Question;
+use crate::depiction::{Depiction, LostWrite};
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
-use crate::scene::{LostWrite, Scene};
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::world::World;
@@ -52,17 +52,17 @@ pub struct Interval {
 }
 
 /// Returns the last few findings up to the cursor, newest first.
-pub(super) fn newest(run: &OpenRun, scene: &Scene) -> Vec<VerdictLine> {
+pub(super) fn newest(run: &OpenRun, depiction: &Depiction) -> Vec<VerdictLine> {
     let names = run.document.world().names();
     let Some(key) = names.find_key(&run.selection.key) else { return Vec::new() };
-    let mut cache = run.caches.scene.borrow_mut();
+    let mut cache = run.caches.depiction.borrow_mut();
     let findings = &mut run.caches.findings.borrow_mut();
     lines(
         run.document.history(),
         cache.ledger(run.document.history()),
         findings,
         key.id,
-        &scene.versions.lost,
+        &depiction.versions.lost,
     )
 }
 

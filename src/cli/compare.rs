@@ -3,10 +3,10 @@
 use super::CommandOutput;
 use super::source::{LoadError, PlayedSource, Why};
 use crate::check::sweep::{Setting, Sweep, Tally};
+use crate::depiction::{SettingCell, SettingsTable};
 use crate::dynamo::quorum::level::Level;
 use crate::projection::compare::table;
 use crate::scenario::LatencyReport;
-use crate::scene::{SettingCell, SettingsTable};
 use crate::sim::traffic::Percentiles;
 use crate::text::page::compare as words;
 use crate::text::program;

@@ -6,13 +6,13 @@ mod warnings;
 use super::CommandOutput;
 use super::output::{OldFile, OutputFile, Replaceable};
 use super::source::PlayedSource;
+use crate::depiction::{KeysChoice, StageView};
 use crate::export::{
     Content, ExportedStep, FORMATS, FigureFile, FigureStyle, FigureWidth, Format, Look, Part,
     Picture, Recording, Refusal, Resvg, Series, SeriesKind, SlideStyle, figure,
 };
 use crate::projection::{Selection, View};
 use crate::scenario::{Scenario, parse_time};
-use crate::scene::{KeysChoice, StageView};
 use crate::text::program;
 use crate::time::SimTime;
 use clap::builder::{PossibleValuesParser, TypedValueParser};

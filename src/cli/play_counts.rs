@@ -49,7 +49,7 @@ fn page(model: &mut Model, messages: impl IntoIterator<Item = Msg>) -> usize {
     plays(|| {
         for msg in messages {
             app::update_lazily(model, msg);
-            model.scene();
+            model.depiction();
         }
     })
 }

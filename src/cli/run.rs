@@ -2,10 +2,10 @@
 
 use super::CommandOutput;
 use super::source::{LoadError, PlayedSource, Source};
+use crate::depiction::Importance;
 use crate::load::ReadLink;
 use crate::projection::whole_log;
 use crate::scenario::{self, CheckedExpectation};
-use crate::scene::Importance;
 use crate::sim::names::isolated;
 use crate::text::log::{left_out, made_by_another_version};
 use crate::text::{page, program};

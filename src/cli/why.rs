@@ -5,11 +5,11 @@ use super::source::{LoadError, PlayedSource, Why};
 use crate::app::verdicts;
 use crate::check::findings::Findings;
 use crate::check::why::{Inquiry, Question};
+use crate::depiction::{Depiction, WhyPanel};
 use crate::dynamo::ids::OpId;
 use crate::projection::headline::Headlines;
-use crate::projection::{SceneCache, Selection, View, why};
+use crate::projection::{DepictionCache, Selection, View, why};
 use crate::scenario::{self, Played, parse_time};
-use crate::scene::{Scene, WhyPanel};
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::text::page::workbench::VERDICTS;
@@ -137,9 +137,9 @@ fn explain(history: &History, now: SimTime, ledger: &Ledger, request: Option<&Op
     let (names, happened) = (world.names(), world.trace_length());
     let key = request.or(ledger.before(world.next_op()).next_back()).map(|op| names.key(op.key));
     let key = key.or(names.keys().next().map(|(name, _)| name)).cloned().unwrap_or_default();
-    let (mut cache, stage_key) = (SceneCache::default(), names.key_or_unused(&key));
-    let scene = scene(&mut cache, history, now, &key);
-    let (index, lost) = (cache.index(history), &scene.versions.lost[..]);
+    let (mut cache, stage_key) = (DepictionCache::default(), names.key_or_unused(&key));
+    let depiction = depiction(&mut cache, history, now, &key);
+    let (index, lost) = (cache.index(history), &depiction.versions.lost[..]);
     let ended = |op: &&OpRecord| op.completed_event.is_some_and(|event| event < happened);
     let result = |op: OpId| {
         // A cause such as "C is down" must be as of the reply.
@@ -148,7 +148,7 @@ fn explain(history: &History, now: SimTime, ledger: &Ledger, request: Option<&Op
         Headlines { index, history: &then, key: stage_key, lost: &[], offers_repair: false }
             .of_request(op)
     };
-    let (headline, last) = match (request, scene.headline.clone()) {
+    let (headline, last) = match (request, depiction.headline.clone()) {
         (Some(request), current) => (result(request.op).or(current), None),
         (None, Some(current)) if current.question.is_some() => (Some(current), None),
         (None, current) => {
@@ -181,10 +181,15 @@ fn explain(history: &History, now: SimTime, ledger: &Ledger, request: Option<&Op
     report
 }
 
-fn scene(cache: &mut SceneCache, history: &History, time: SimTime, key: &Rc<str>) -> Scene {
+fn depiction(
+    cache: &mut DepictionCache,
+    history: &History,
+    time: SimTime,
+    key: &Rc<str>,
+) -> Depiction {
     let client_keys = vec![Rc::clone(key); history.world().clients().len()];
     let selection = Selection { key: Rc::clone(key), client_keys, ..Selection::default() };
-    cache.scene(&View { history, time, selection: &selection })
+    cache.depiction(&View { history, time, selection: &selection })
 }
 
 impl Report {

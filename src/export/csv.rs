@@ -1,8 +1,8 @@
 //! The log as CSV (RFC 4180).
 
 use super::printable;
+use crate::depiction::{Importance, LogLine};
 use crate::projection::{View, whole_log};
-use crate::scene::{Importance, LogLine};
 
 /// The header row. It starts with a byte order mark, which Excel needs to read the file as UTF-8.
 pub(super) const HEADER: &str = "\u{feff}time_us,event,level,text\r\n";

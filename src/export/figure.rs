@@ -7,12 +7,12 @@ pub(crate) use width::FigureWidth;
 use super::picture::{WEIGHT, label};
 use super::stage::{self, needs_key};
 use super::{Content, Element, Look, Paint, Picture, printable};
-use crate::projection::headline::{Medium, Occasion};
-use crate::projection::{SceneCache, Selection, View};
-use crate::scene::{
-    Anchor, Area, Extras, Focus, HistoryFocus, Mark, Omit, Point, Purpose, Role, Scene,
+use crate::depiction::{
+    Anchor, Area, Depiction, Extras, Focus, HistoryFocus, Mark, Omit, Point, Purpose, Role,
     SequenceFocus, Size, Stage, StageNeeds, StageView,
 };
+use crate::projection::headline::{Medium, Occasion};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::text::page;
 use crate::text::width::without_middle;
 use std::ops::Range;
@@ -69,7 +69,7 @@ pub(crate) struct TooNarrow {
 
 /// Draws the view as a figure.
 pub(crate) fn draw(view: &View<'_>, style: &FigureStyle<'_>) -> Result<Picture, Box<TooNarrow>> {
-    let mut drafter = Drafter { view, style, cache: SceneCache::default() };
+    let mut drafter = Drafter { view, style, cache: DepictionCache::default() };
     drafter.draw(style.width).ok_or_else(|| {
         let wider = style.width.wider().find_map(|width| Some((width, drafter.draw(width)?)));
         Box::new(TooNarrow { wider })
@@ -79,27 +79,27 @@ pub(crate) fn draw(view: &View<'_>, style: &FigureStyle<'_>) -> Result<Picture, 
 struct Drafter<'a> {
     view: &'a View<'a>,
     style: &'a FigureStyle<'a>,
-    cache: SceneCache,
+    cache: DepictionCache,
 }
 
 impl Drafter<'_> {
     fn draw(&mut self, width: FigureWidth) -> Option<Picture> {
         let (look, length) = (self.style.look, width.length());
-        let first = self.scene(length, 0);
+        let first = self.depiction(length, 0);
         let rows = first.stage.sequence.as_ref().map_or(1, |it| it.rows);
         let headline =
             first.headline.as_ref().map_or(&*first.stage.drawing.description, |it| &it.text);
         let title = printable(self.style.caption.unwrap_or(headline));
         let (mut elements, mut dividers, mut top) = (Vec::new(), Vec::new(), MARGIN);
         for row in 0..rows {
-            let scene = if row == 0 { first.clone() } else { self.scene(length, row) };
-            let mut drawn = stage::draw(&scene, look);
+            let depiction = if row == 0 { first.clone() } else { self.depiction(length, row) };
+            let mut drawn = stage::draw(&depiction, look);
             let is_cut =
                 drawn.labels().iter().any(|it| it.area.left < 0 || it.area.right() > length);
-            if scene.stage.lacks_room || is_cut {
+            if depiction.stage.lacks_room || is_cut {
                 return None;
             }
-            let used = used_height(&scene.stage);
+            let used = used_height(&depiction.stage);
             // The figure has one background.
             drawn.elements.remove(0);
             elements.push(Element::Group(Point { x: 0, y: top - used.start }, drawn.elements));
@@ -122,7 +122,7 @@ impl Drafter<'_> {
         Some(Picture { page_width: Some(width), ..picture })
     }
 
-    fn scene(&mut self, width: i32, row: usize) -> Scene {
+    fn depiction(&mut self, width: i32, row: usize) -> Depiction {
         let view = self.view.selection.view;
         let mut focus = self.style.focus.clone().unwrap_or_default();
         OMITTED.into_iter().for_each(|part| focus.omitted.add_if(part, true));
@@ -148,7 +148,7 @@ impl Drafter<'_> {
             ..self.view.selection.without_picks()
         };
         let occasion = Occasion { medium: Medium::Slide(None), ..Occasion::default() };
-        self.cache.scene_for(&View { selection: &selection, ..*self.view }, occasion)
+        self.cache.depiction_for(&View { selection: &selection, ..*self.view }, occasion)
     }
 
     /// Returns the height to lay the view out for. A view grows if it needs more.

@@ -1,8 +1,8 @@
 //! The log as plain text.
 
 use super::printable;
+use crate::depiction::Importance;
 use crate::projection::{View, whole_log};
-use crate::scene::Importance;
 use crate::text::page;
 
 /// Lists the events up to the playhead, one per line, in as much detail as the page shows.

@@ -3,7 +3,7 @@
 
 mod tokens;
 
-use crate::scene::{FlightRole, NodeColor};
+use crate::depiction::{FlightRole, NodeColor};
 use std::fmt;
 use tokens::Theme;
 

@@ -1,9 +1,9 @@
 //! A picture as a flat list of paths and texts, which both SVG and a canvas can draw. Lengths are tenths of a
-//! pixel, as in a scene.
+//! pixel, as in a depiction.
 
 use super::{Color, FigureWidth, printable};
 use crate::checked::truncate;
-use crate::scene::{Anchor, Area, Label, Point, Size, point_attr, push_point, px};
+use crate::depiction::{Anchor, Area, Label, Point, Size, point_attr, push_point, px};
 use crate::text::width::{Weight, width};
 
 /// The most pixels that a PNG may have: just under the largest canvas that iOS paints. It also bounds the native

@@ -176,8 +176,8 @@ fn with_system_fonts(font: Vec<u8>) -> Database {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::depiction::{Anchor, Point, Size};
     use crate::export::{Look, picture::label};
-    use crate::scene::{Anchor, Point, Size};
 
     #[test]
     fn a_missing_character_leaves_the_rest_of_its_line_alone() {

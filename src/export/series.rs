@@ -196,9 +196,9 @@ fn copy(history: &History) -> History {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::depiction::StageView;
     use crate::export::{Element, Look, Resvg, slide};
     use crate::scenario;
-    use crate::scene::StageView;
     use crate::sim::trace::TraceKind;
     use crate::text::log;
     use std::rc::Rc;
@@ -273,7 +273,7 @@ mod tests {
             let layouts = each(&series, |slide, view| {
                 (
                     slide.draw(view, None).size,
-                    Vec::from_iter(slide.scene(view).stage.nodes.iter().map(|it| it.area)),
+                    Vec::from_iter(slide.depiction(view).stage.nodes.iter().map(|it| it.area)),
                 )
             });
             assert_eq!(layouts, vec![layouts[0].clone(); 3], "{view:?}");
@@ -286,7 +286,7 @@ mod tests {
         let join = r#"{"replace": {"node": "C"}}, {"advance": "5s"}"#;
         let history = run(&[PUT, GET, PUT, GET, KILL, PUT, GET, join, PUT, GET]);
         let series = plan(SeriesKind::Steps, &history, StageView::Sequence).unwrap();
-        let diagrams = each(&series, |slide, view| slide.scene(view).stage.sequence.unwrap());
+        let diagrams = each(&series, |slide, view| slide.depiction(view).stage.sequence.unwrap());
         assert!(diagrams[0].offset < diagrams[9].offset);
         assert!(diagrams.windows(2).any(|pair| pair[0].offset == pair[1].offset));
         for pair in diagrams.windows(2) {
@@ -403,7 +403,7 @@ mod tests {
     #[test]
     fn an_animations_ring_fills_most_of_the_stages_height() {
         let series = plan(SeriesKind::RunGif, &run(&[PUT]), StageView::Ring).unwrap();
-        for stage in each(&series, |slide, view| slide.scene(view).stage) {
+        for stage in each(&series, |slide, view| slide.depiction(view).stage) {
             let middles = Vec::from_iter(stage.nodes.iter().map(|node| node.area.middle()));
             // Of six evenly spaced nodes, the first and the fourth are opposite.
             let across = f64::from(middles[0].x - middles[3].x)
@@ -420,7 +420,7 @@ mod tests {
                 plan(SeriesKind::Steps, &history, StageView::Ring).unwrap().last_picture();
             for element in &picture.elements {
                 let Element::Text(label, _) = element else { continue };
-                let is_small_print = label.anchor == crate::scene::Anchor::End;
+                let is_small_print = label.anchor == crate::depiction::Anchor::End;
                 let gap = picture.size.height - label.area.bottom();
                 assert!(!is_small_print || gap > label.size * 3 / 4, "{}", label.text);
             }

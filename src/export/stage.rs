@@ -6,12 +6,12 @@ mod roles;
 use super::palette::Palette;
 use super::picture::label;
 use super::{Look, Paint, Picture};
-use crate::projection::headline::{Medium, Occasion};
-use crate::projection::{SceneCache, Selection, View};
-use crate::scene::{
-    Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, HistoryFocus, LinkFate, Piece,
-    Point, Purpose, Scene, SequenceFocus, Shape, Size, Stage, StageNeeds, StageView,
+use crate::depiction::{
+    Anchor, Area, Depiction, Extras, FlightGlyph, FlightShape, FlightStatus, HistoryFocus,
+    LinkFate, Piece, Point, Purpose, SequenceFocus, Shape, Size, Stage, StageNeeds, StageView,
 };
+use crate::projection::headline::{Medium, Occasion};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::sim::flight::FlightId;
 use crate::text::log;
 use crate::time::SimTime;
@@ -56,7 +56,7 @@ pub(super) fn for_slide(view: &View<'_>, style: SlideStyle) -> Picture {
 pub(super) fn still(view: &View<'_>, style: SlideStyle, part: Part) -> (Picture, [usize; 2]) {
     let mut slide = Slide::new(style, None, part.first);
     slide.make_room(view);
-    let hidden = slide.scene(view).stage.sequence.map(|it| it.hidden);
+    let hidden = slide.depiction(view).stage.sequence.map(|it| it.hidden);
     (slide.draw(view, part.last), hidden.unwrap_or_default())
 }
 
@@ -71,7 +71,7 @@ pub(super) fn needs_key(view: &View<'_>) -> bool {
 /// Draws moments of one run as 16:9 slides without controls, whatever the window's size. A slide is wider only if it's a
 /// still picture of a long sequence diagram.
 pub(super) struct Slide {
-    cache: SceneCache,
+    cache: DepictionCache,
     style: SlideStyle,
     /// The slide's unit of length: a ninth of the height that the stage is laid out for.
     unit: i32,
@@ -89,7 +89,7 @@ pub(super) struct Slide {
 
 impl Slide {
     pub fn new(style: SlideStyle, series_start: Option<u32>, first_event: u32) -> Self {
-        let mut cache = SceneCache::default();
+        let mut cache = DepictionCache::default();
         let history =
             HistoryFocus { is_editable: false, has_caption: false, ..style.history.clone() };
         let sequence = SequenceFocus { series_start, first_event, ..SequenceFocus::default() };
@@ -125,14 +125,14 @@ impl Slide {
     fn resize(&mut self, view: &View<'_>, unit: i32, spare: i32) -> i32 {
         (self.unit, self.spare, self.widening) = (unit, spare, 0);
         self.widen(view);
-        self.spare = spare.max(self.scene(view).stage.overflow);
+        self.spare = spare.max(self.depiction(view).stage.overflow);
         self.widen(view);
-        self.scene(view).stage.size.height
+        self.depiction(view).stage.size.height
     }
 
     fn widen(&mut self, view: &View<'_>) {
         for _ in 0..WIDENINGS_MAX {
-            match self.scene(view).stage.sequence.map_or(0, |it| it.lacking_width) {
+            match self.depiction(view).stage.sequence.map_or(0, |it| it.lacking_width) {
                 ..=0 => return,
                 // Whole pixels keep the picture's edge sharp.
                 lacking => self.widening += (lacking + 9) / 10 * 10,
@@ -168,9 +168,9 @@ impl Slide {
         }
     }
 
-    pub fn scene(&mut self, view: &View<'_>) -> Scene {
+    pub fn depiction(&mut self, view: &View<'_>) -> Depiction {
         let selection = self.selection(view);
-        self.cache.scene(&View { selection: &selection, ..*view })
+        self.cache.depiction(&View { selection: &selection, ..*view })
     }
 
     pub fn hide_messages(&mut self, messages: &[FlightId]) {
@@ -182,15 +182,16 @@ impl Slide {
     pub fn draw(&mut self, view: &View<'_>, step: Option<u32>) -> Picture {
         let selection = self.selection(view);
         let occasion = Occasion { medium: Medium::Slide(step), ..Occasion::default() };
-        let scene = self.cache.scene_for(&View { selection: &selection, ..*view }, occasion);
+        let depiction =
+            self.cache.depiction_for(&View { selection: &selection, ..*view }, occasion);
         let (unit, look) = (self.unit.max(self.outer_unit), self.style.look);
         let size = Size { width: self.width().max(16 * unit), height: 9 * unit };
-        let mut picture = draw_on(size, &scene, look);
+        let mut picture = draw_on(size, &depiction, look);
         let key = self.names_key.then_some(&*selection.key);
         if self.style.has_caption {
             let has_run = self.style.history.typed.is_none();
             let policy = has_run.then(|| &view.history.world().cluster().policy);
-            caption::draw(&mut picture, &scene, (policy, key), unit, look.palette());
+            caption::draw(&mut picture, &depiction, (policy, key), unit, look.palette());
         } else if let Some(key) = key {
             let middle = size.height - caption::height_of_key(unit) / 2;
             caption::name_key(&mut picture, key, middle, unit, look.palette());
@@ -199,15 +200,15 @@ impl Slide {
     }
 }
 
-pub(super) fn draw(scene: &Scene, look: Look) -> Picture {
-    draw_on(scene.stage.size, scene, look)
+pub(super) fn draw(depiction: &Depiction, look: Look) -> Picture {
+    draw_on(depiction.stage.size, depiction, look)
 }
 
 /// Draws the stage in the top left corner of a picture.
-fn draw_on(size: Size, scene: &Scene, look: Look) -> Picture {
-    let (stage, colors) = (&scene.stage, look.palette());
-    let moment = log::picture(&log::length(scene.now.since(SimTime::ZERO)));
-    let headline = scene.headline.as_ref().map_or("", |headline| &headline.text);
+fn draw_on(size: Size, depiction: &Depiction, look: Look) -> Picture {
+    let (stage, colors) = (&depiction.stage, look.palette());
+    let moment = log::picture(&log::length(depiction.now.since(SimTime::ZERO)));
+    let headline = depiction.headline.as_ref().map_or("", |headline| &headline.text);
     let title = super::printable(format!("{moment}. {headline}").trim_end());
     let title =
         [title, super::printable(&stage.drawing.description)].join(" ").trim_end().to_owned();

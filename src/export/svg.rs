@@ -2,7 +2,7 @@
 
 use super::{Element, FigureWidth, Paint, Picture};
 use crate::checked::saturate;
-use crate::scene::px;
+use crate::depiction::px;
 
 impl Picture {
     /// Returns an SVG document. It asks for Arial, which is about as wide as the page's font and is widely

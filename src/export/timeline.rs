@@ -4,10 +4,10 @@ use super::palette::Palette;
 use super::picture::{WEIGHT, label};
 use super::{Color, Look, Paint, Picture};
 use crate::checked::narrow;
-use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View, arrow_texts};
-use crate::scene::{
+use crate::depiction::{
     Anchor, Area, FlightRole, Label, LandmarkKind, Lane, Point, Size, Stroke, Timeline, stroke_at,
 };
+use crate::projection::{DepictionCache, Selection, Stretch, TimeWindow, View, arrow_texts};
 use crate::sim::trace::find;
 use crate::sort::Sorted;
 use crate::text::page::timeline::LaneLabels;
@@ -34,9 +34,9 @@ const LABEL_WIDTH_MAX: f32 = 1_600.0;
 /// Draws the run up to the playhead, or the visible range if the user has zoomed or panned.
 pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
     let world = view.history.edge_world();
-    let mut cache = SceneCache::default();
+    let mut cache = DepictionCache::default();
     let lanes =
-        Vec::from_iter(cache.scene(view).timeline.lanes.iter().map(|lane| lane.name.clone()));
+        Vec::from_iter(cache.depiction(view).timeline.lanes.iter().map(|lane| lane.name.clone()));
     let names = LaneLabels::of(&lanes, NAME_WIDTH_MAX);
     let left = LEFT_MIN.max(names.widest * NAME_LETTERS / 10 + 240);
     let size =
@@ -51,7 +51,7 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
     };
     let window = TimeWindow::of(stretch, &time, size.width);
     let selection = Selection { timeline: size, window, ..view.selection.clone() };
-    let timeline = cache.scene(&View { selection: &selection, ..*view }).timeline;
+    let timeline = cache.depiction(&View { selection: &selection, ..*view }).timeline;
     let index = cache.index(view.history);
     let texts = |stroke: &Stroke| {
         let sent = find(view.history.whole_trace(), stroke.events.0).and_then(|sent| sent.flight());

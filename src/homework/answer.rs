@@ -3,10 +3,10 @@
 use super::clock_fields::clock_fields;
 use super::entry;
 use super::spoken::spoken;
+use crate::depiction::{AnswerForm, AnswerOption, ClockEntry, CounterField, NodeChoice, NodeName};
 use crate::lesson::{Answer, AnswerForm as Form, Prediction};
 use crate::projection::color;
 use crate::scenario::format::Clock;
-use crate::scene::{AnswerForm, AnswerOption, ClockEntry, CounterField, NodeChoice, NodeName};
 use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

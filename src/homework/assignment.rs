@@ -2,13 +2,13 @@
 
 use super::inbox;
 use super::problem::StoryProblem;
+use crate::depiction::PracticeKind;
 use crate::dynamo::hash::md5;
 use crate::lesson;
 use crate::limits::{ASSIGNED_LESSONS_MAX, PRACTICE_QUESTIONS_MAX};
 use crate::link::{self, Opens, TeachingPage};
 use crate::notation;
 use crate::scenario::{self, Edition, json};
-use crate::scene::PracticeKind;
 use crate::sim::names::without_overrides;
 use crate::text::page::homework as words;
 use crate::text::page::problem;

@@ -1,12 +1,12 @@
 //! Chooses the input fields for a vector clock answer.
 
 use crate::checked::narrow;
+use crate::depiction::ClockEntry;
 use crate::dynamo::clock::Actor;
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::lesson::{Answer, Prediction};
 use crate::projection::clock_entry;
 use crate::scenario::format::Clock;
-use crate::scene::ClockEntry;
 use crate::sim::world::World;
 use crate::sort::Gather;
 use std::collections::BTreeSet;

@@ -13,8 +13,8 @@ mod partition;
 mod quorum;
 mod ring;
 
+use crate::depiction::{PracticeKind, Withheld};
 use crate::link;
-use crate::scene::{PracticeKind, Withheld};
 use crate::text::page::practice as words;
 use draw::{Draft, Draw};
 

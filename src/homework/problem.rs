@@ -1,6 +1,7 @@
 //! A story with answers, as an exam question: a statement and its questions, without a stage.
 
 use super::assignment::digest;
+use crate::depiction::ReviewRow;
 use crate::lesson::Answer;
 use crate::link::{self, TeachingPage};
 use crate::load::{self, LoadedStory};
@@ -8,7 +9,6 @@ use crate::notation::{self, Ending};
 use crate::question::{Blank, Solution, StoryMeasure};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{Edition, LineLabel, Problem, TeacherLine, json};
-use crate::scene::ReviewRow;
 use crate::sim::history::History;
 use crate::text::page::{self, problem as words};
 use crate::text::question;

@@ -2,6 +2,7 @@
 //! include a score.
 
 use super::Assignment;
+use crate::depiction::PracticeKind;
 use crate::dynamo::hash::md5;
 use crate::homework::receipt::Receipt;
 use crate::homework::revisions;
@@ -9,7 +10,6 @@ use crate::lesson::Answer;
 use crate::limits::STUDENT_LETTERS_MAX;
 use crate::link::{self, TeachingPage};
 use crate::scenario::json;
-use crate::scene::PracticeKind;
 use crate::sim::names::without_overrides;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};

@@ -1,11 +1,11 @@
 //! Reads links that people write by hand, such as `preset=cassandra&nodes=5&r=1`, and explains their mistakes.
 
 use super::{LoadedStory, TypedWords, story, story_in};
+use crate::depiction::{PracticeKind, ValueKind};
 use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::notation;
 use crate::scenario::{self, Scenario, Setting};
-use crate::scene::{PracticeKind, ValueKind};
 use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::link as words;

@@ -2,9 +2,9 @@
 
 use super::tokens::{Label, Statement, split_comment};
 use super::{Reading, Remarks, spoken};
+use crate::depiction::StageView;
 use crate::limits::TEACHER_LINES_MAX;
 use crate::scenario::{LineLabel, Problem, TeacherLine, did_you_mean};
-use crate::scene::StageView;
 use crate::sim::command::Command;
 use crate::text::{self, notation as words};
 

@@ -9,12 +9,12 @@ pub(super) use reprint::{TimedActions, reprint};
 
 use super::steps::is_for_story;
 use super::{Reading, read};
+use crate::depiction::ValueKind;
 use crate::notation::spoken;
 use crate::question::Solver;
 use crate::scenario::LineLabel;
 use crate::scenario::TeacherLine;
 use crate::scenario::{Scenario, action_under, format, json};
-use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::story::StepId;

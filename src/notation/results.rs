@@ -2,9 +2,9 @@
 
 use super::Reading;
 use crate::check::findings::Verdicts;
+use crate::depiction::CardTone;
 use crate::question::{Review, Solver};
 use crate::scenario::{Problem, ProblemKind};
-use crate::scene::CardTone;
 use crate::sim::history::History;
 use crate::sim::story::{PlayedStep, PlayedStory, RecordedStep};
 use crate::text::notation as words;

@@ -4,11 +4,11 @@ mod lists;
 
 use super::parse::length_in;
 use super::tokens::{Kind, Token, joined};
+use crate::depiction::ValueKind;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::dynamo::quorum::level::Level;
 use crate::scenario::format::RingRange;
 use crate::scenario::{Setting, action_under, other_names, read_share, spelled_number, write_us};
-use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::names::Names;
 use crate::sim::network_preset::NetworkPreset;

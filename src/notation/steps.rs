@@ -7,11 +7,11 @@ mod request;
 
 use super::parse::{Parsed, Who};
 use super::{Reading, Remarks, Sequel};
+use crate::depiction::ValueKind;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
 use crate::limits::RUN_US_MAX;
 use crate::scenario::{Problem, Scenario, StepCompiler, as_read, format};
-use crate::scene::ValueKind;
 use crate::sim::command::{Area, Command};
 use crate::sim::fill;
 use crate::sim::story::{

@@ -2,7 +2,7 @@
 //! siblings never overlap. Lengths are tenths of a CSS pixel.
 
 use crate::checked::truncate;
-use crate::scene::Area;
+use crate::depiction::Area;
 use std::ops::RangeInclusive;
 use taffy::style_helpers::{TaffyMaxContent, length, percent};
 use taffy::{

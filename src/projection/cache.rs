@@ -1,4 +1,4 @@
-//! Builds scenes incrementally, sharing unchanged parts with the previous scene. If only the time changed,
+//! Builds depictions incrementally, sharing unchanged parts with the previous depiction. If only the time changed,
 //! only in-flight messages are repositioned.
 
 mod share;
@@ -23,11 +23,11 @@ use super::{
     waits,
 };
 use crate::check::durability::lost_writes;
-use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{
-    Area, Extras, FlightGlyph, FlightPath, Headline, LogLine, Omissions, Omit, Point, RequestPanel,
-    Scene, Stage, StageView, Strip, Timeline,
+use crate::depiction::{
+    Area, Depiction, Extras, FlightGlyph, FlightPath, Headline, LogLine, Omissions, Omit, Point,
+    RequestPanel, Stage, StageView, Strip, Timeline,
 };
+use crate::dynamo::ids::{Key, OpId};
 use crate::sim::flight::FlightId;
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -38,27 +38,27 @@ use stage::still_stage;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// Maximum number of log lines in a scene.
+/// Maximum number of log lines in a depiction.
 const LINES_MAX: usize = 300;
 
-/// Cached scene parts for one run.
+/// Cached depiction parts for one run.
 #[derive(Debug, Default)]
-pub struct SceneCache {
+pub struct DepictionCache {
     index: Option<TraceIndex>,
     views: ViewCache,
     strip: StripCache,
     extras: Extras,
-    /// What the last scene's headline was chosen for.
+    /// What the last depiction's headline was chosen for.
     occasion: Occasion,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
-    /// The last complete scene. The cache's `step` field records whether this scene's panels are still current.
-    scene: Option<Scene>,
-    /// The messages drawn in the previous scene. They are reused as long as only their positions change.
+    /// The last complete depiction. The cache's `step` field records whether this depiction's panels are still current.
+    depiction: Option<Depiction>,
+    /// The messages drawn in the previous depiction. They are reused as long as only their positions change.
     flights: Option<Rc<[FlightGlyph]>>,
 }
 
-/// The cached parts of a scene that stay valid until the simulator's next step or a change of selection.
+/// The cached parts of a depiction that stay valid until the simulator's next step or a change of selection.
 #[derive(Debug)]
 struct StepPicture {
     branch: BranchId,
@@ -87,25 +87,25 @@ struct Traffic {
     headline: Option<Headline>,
 }
 
-/// Builds a scene from scratch.
-pub fn scene(view: &View<'_>) -> Scene {
-    SceneCache::default().scene(view)
+/// Builds a depiction from scratch.
+pub fn depiction(view: &View<'_>) -> Depiction {
+    DepictionCache::default().depiction(view)
 }
 
-impl SceneCache {
-    /// Builds a scene. Every call must pass a view of the same run.
-    pub fn scene(&mut self, view: &View<'_>) -> Scene {
-        self.scene_for(view, Occasion::default())
+impl DepictionCache {
+    /// Builds a depiction. Every call must pass a view of the same run.
+    pub fn depiction(&mut self, view: &View<'_>) -> Depiction {
+        self.depiction_for(view, Occasion::default())
     }
 
-    /// Builds a scene whose headline suits `occasion`.
-    pub(crate) fn scene_for(&mut self, view: &View<'_>, occasion: Occasion) -> Scene {
+    /// Builds a depiction whose headline suits `occasion`.
+    pub(crate) fn depiction_for(&mut self, view: &View<'_>, occasion: Occasion) -> Depiction {
         let stage = self.stage(view);
         let (Some(index), Some(mut step)) = (self.index.take(), self.step.take()) else {
-            return scene(view);
+            return depiction(view);
         };
         let timeline = self.timeline(&index, view);
-        let kept = match self.scene.take() {
+        let kept = match self.depiction.take() {
             Some(kept) if step.has_panels && self.occasion == occasion => kept,
             before => {
                 let (before, timeline) = (before.as_ref(), Rc::clone(&timeline));
@@ -113,12 +113,12 @@ impl SceneCache {
                 step.add_panels(&index, view, timeline, before, traffic, &occasion)
             }
         };
-        let scene = Scene { now: view.time, stage, timeline, ..kept.clone() };
+        let depiction = Depiction { now: view.time, stage, timeline, ..kept.clone() };
         self.index = Some(index);
         self.step = Some(step);
-        self.scene = Some(kept);
+        self.depiction = Some(kept);
         self.occasion = occasion;
-        scene
+        depiction
     }
 
     /// Sets the stage's `Extras`, such as a plot or messages to hide. A change discards the cached picture.
@@ -136,7 +136,7 @@ impl SceneCache {
         });
     }
 
-    fn traffic(&mut self, view: &View<'_>, before: Option<&Scene>) -> Traffic {
+    fn traffic(&mut self, view: &View<'_>, before: Option<&Depiction>) -> Traffic {
         if view.history.edge_world().shop().is_none() || self.extras.focus.chart.is_some() {
             return Traffic::default();
         }
@@ -149,7 +149,7 @@ impl SceneCache {
         }
     }
 
-    /// Builds only the scene's stage, without the panels. The first-visit introduction needs nothing more, so the panels'
+    /// Builds only the depiction's stage, without the panels. The first-visit introduction needs nothing more, so the panels'
     /// code can load later.
     pub(crate) fn stage(&mut self, view: &View<'_>) -> Stage {
         let step = match self.step.take() {
@@ -385,7 +385,7 @@ impl SceneCache {
         history: &History,
         client: u16,
         key: &str,
-    ) -> crate::scene::KeyForm {
+    ) -> crate::depiction::KeyForm {
         super::clients::key_form(self.index(history), history.world(), client, key)
     }
 
@@ -401,10 +401,10 @@ impl StepPicture {
         index: &TraceIndex,
         view: &View<'_>,
         timeline: Rc<Timeline>,
-        before: Option<&Scene>,
+        before: Option<&Depiction>,
         traffic: Traffic,
         occasion: &Occasion,
-    ) -> Scene {
+    ) -> Depiction {
         let View { history, time: now, selection } = *view;
         let world = history.world();
         let name = &selection.key;
@@ -420,7 +420,7 @@ impl StepPicture {
             of_view: self.picture.headline.as_ref(),
             of_traffic: traffic.headline.as_ref(),
         };
-        let mut scene = Scene {
+        let mut depiction = Depiction {
             now,
             stage: self.stage.clone(),
             in_flight: self.prepared.iter().filter(|one| one.is_in_flight()).count(),
@@ -441,10 +441,10 @@ impl StepPicture {
             strip: traffic.strip,
         };
         if let Some(before) = before {
-            share_panels(&mut scene, before);
+            share_panels(&mut depiction, before);
         }
         self.has_panels = true;
-        scene
+        depiction
     }
 
     fn holds(&self, view: &View<'_>) -> bool {

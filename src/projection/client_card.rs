@@ -15,14 +15,14 @@ use super::request::Coordinator;
 use super::trace_index::{Subject, TraceIndex};
 use super::view::Selection;
 use crate::check::why::returned_items;
+use crate::depiction::conditions::seat_number;
+use crate::depiction::{
+    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Purpose, RequestKind, RequestOutcome,
+};
 use crate::dynamo::ids::{ClientId, Endpoint, KeyId, OpId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
-use crate::scene::conditions::seat_number;
-use crate::scene::{
-    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Purpose, RequestKind, RequestOutcome,
-};
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
 use crate::sim::world::World;
@@ -113,8 +113,8 @@ impl ClientCards<'_> {
 
     fn context(&self, client: &Client) -> Option<String> {
         let has_clocks = clocks::order(self.world).has_clocks();
-        let is_untaught =
-            self.purpose.is_lesson() && self.selection.view != crate::scene::StageView::Versions;
+        let is_untaught = self.purpose.is_lesson()
+            && self.selection.view != crate::depiction::StageView::Versions;
         if !has_clocks
             || is_untaught
             || self.selection.withheld.is_some()

@@ -1,10 +1,10 @@
 //! Vector clocks and timestamps, with names and colors for display.
 
 use super::ring::color;
+use crate::depiction::{ClockEntry, Order, VersionClock};
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::policy::{Policy, Versioning};
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{ClockEntry, Order, VersionClock};
 use crate::sim::names::Names;
 use crate::sim::world::World;
 use crate::text::page;

@@ -3,7 +3,7 @@
 use super::layout::PointF;
 use super::route::Route;
 use crate::checked::truncate;
-use crate::scene::{Point, curved_line, polyline};
+use crate::depiction::{Point, curved_line, polyline};
 use std::rc::Rc;
 
 /// The distance between two points, in CSS pixels. At this length, the corners between them don't show.

@@ -21,11 +21,11 @@ use super::partition::Groups;
 use super::request::{QuorumProgress, RequestView};
 use super::shop;
 use super::views::ViewMoment;
-use crate::dynamo::ids::{NodeId, OpId};
-use crate::scene::{
+use crate::depiction::{
     Activity, Area, ClientGlyph, HeldValue, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState,
     NodeStatus, Omissions, Omit, Purpose, QuorumResult, StageView, Withheld,
 };
+use crate::dynamo::ids::{NodeId, OpId};
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};
 use crate::text::page::ring::Errand;

@@ -10,11 +10,11 @@ use super::trace_index::TraceIndex;
 use super::typeset::Font;
 use super::view::Selection;
 use super::ways::Ways;
-use crate::dynamo::ids::Endpoint;
-use crate::scene::{
+use crate::depiction::{
     Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, HeldValue,
     Omissions, Omit, Point,
 };
+use crate::dynamo::ids::Endpoint;
 use crate::sim::flight::{self as sim, Loss};
 use crate::sim::history::History;
 use crate::sim::names::Names;

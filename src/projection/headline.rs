@@ -17,8 +17,8 @@ pub(crate) use wait::{lapses_of_wait, wait_under_way};
 
 use super::trace_index::{Pin, Subject, TraceIndex};
 use crate::check::why::Question;
+use crate::depiction::{CardTone, Headline, LogLine, LostWrite};
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{CardTone, Headline, LogLine, LostWrite};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceKind, find};

@@ -1,7 +1,7 @@
 //! Counts a node's keys in runs that have too many to name.
 
+use crate::depiction::KeyCount;
 use crate::dynamo::ids::NodeId;
-use crate::scene::KeyCount;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::world::{Host, World};

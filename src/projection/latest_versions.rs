@@ -5,10 +5,10 @@ use super::live_versions::LiveVersions;
 use super::trace_index::{TraceIndex, WrittenVersion};
 
 use crate::checked::narrow;
+use crate::depiction::{LostTo, LostWrite, Order, VersionClock, VersionGlyph, VersionsPanel};
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
-use crate::scene::{LostTo, LostWrite, Order, VersionClock, VersionGlyph, VersionsPanel};
 use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::log;

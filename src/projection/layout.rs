@@ -1,5 +1,5 @@
 //! Where the discs and the clients are on the stage. A view starts from a blank layout, and tries its levels of
-//! detail until one fits. Floats are rounded before they reach the scene.
+//! detail until one fits. Floats are rounded before they reach the depiction.
 
 pub(super) mod clients;
 mod fit;
@@ -13,8 +13,8 @@ pub(crate) use rank::{Rank, STALL_WITH_BUTTON, Stall};
 use super::typeset::Font;
 use super::view::Selection;
 use crate::checked::truncate;
+use crate::depiction::{Area, ClientForm, Point, Size};
 use crate::dynamo::ids::Endpoint;
-use crate::scene::{Area, ClientForm, Point, Size};
 use crate::sim::history::History;
 use crate::text::short_names::ShortNames;
 use std::f64::consts::TAU;

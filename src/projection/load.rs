@@ -2,10 +2,10 @@
 
 use super::nodes::member_status;
 use crate::checked::narrow;
+use crate::depiction::{Bottleneck, Focus, Load, MemberStatus, NodeLoad, Score};
 use crate::dynamo::capacity::queue_limit;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
-use crate::scene::{Bottleneck, Focus, Load, MemberStatus, NodeLoad, Score};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::traffic::{Second, Shop, Totals};

@@ -4,7 +4,7 @@ use super::messages::{label, why};
 use super::panels::{shared_clock, siblings};
 use super::trace_index::{TraceIndex, Track};
 use super::view::Selection;
-use crate::scene::{MessageCause, MessageEnd, MessagePanel};
+use crate::depiction::{MessageCause, MessageEnd, MessagePanel};
 use crate::sim::history::History;
 
 use crate::sim::flight::Flight;

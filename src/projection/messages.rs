@@ -2,10 +2,10 @@
 
 use super::trace_index::{RequestRecord, TraceIndex};
 use crate::checked::narrow;
+use crate::depiction::{FlightLabel, FlightRole, RequestKind, RequestOutcome};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::merkle::{Answer, TreeQuestion};
 use crate::dynamo::message::{self, Envelope, ExchangeStep, Message, MessageKind, Purpose};
-use crate::scene::{FlightLabel, FlightRole, RequestKind, RequestOutcome};
 use crate::sim::names::Names;
 use crate::text::terms::LOG_ENTRY;
 use crate::text::{log, page};

@@ -1,7 +1,7 @@
 //! The network settings panel.
 
 use super::partition::named;
-use crate::scene::{Chance, LinkRow, NamedEnd, NetworkPanel, Route, RouteRow};
+use crate::depiction::{Chance, LinkRow, NamedEnd, NetworkPanel, Route, RouteRow};
 use crate::sim::latency::{Latency, LatencyKind};
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::world::World;

@@ -3,10 +3,10 @@
 use super::live_versions::LiveVersions;
 use super::nodes::{member_status, ring_is_old};
 use super::request::Coordinator;
+use crate::depiction::{MemberStatus, NodeStatus, RequestOutcome};
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::message::Message;
 use crate::dynamo::quorum::plan::Replica;
-use crate::scene::{MemberStatus, NodeStatus, RequestOutcome};
 use crate::sim::world::{Health, Host, World};
 use std::rc::Rc;
 

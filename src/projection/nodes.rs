@@ -9,12 +9,12 @@ use super::request::Coordinator;
 use super::ring::color;
 use super::trace_index::TraceIndex;
 use crate::checked::narrow;
-use crate::dynamo::ids::{Endpoint, Key, NodeId};
-use crate::dynamo::policy::Topology;
-use crate::scene::{
+use crate::depiction::{
     Activity, Area, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
     NodeStatus, RequestKind,
 };
+use crate::dynamo::ids::{Endpoint, Key, NodeId};
+use crate::dynamo::policy::Topology;
 use crate::sim::client::{Ended, OpKind};
 use crate::sim::flight::Flight;
 use crate::sim::world::{Health, Host, World};

@@ -1,8 +1,8 @@
 //! Says what a policy's N, R and W guarantee for reads, and where the real system differs.
 
+use crate::depiction::{LeaderRisk, QuorumVerdict};
 use crate::dynamo::policy::{Policy, System, Topology};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{LeaderRisk, QuorumVerdict};
 use crate::text::page::workbench::{FOLLOWERS_CAN_LAG, RIAK_LOWERS_DW};
 
 /// Returns what a read is guaranteed to see.

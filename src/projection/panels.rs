@@ -8,15 +8,15 @@ use super::ring::{color, has_ring};
 use super::trace_index::TraceIndex;
 use crate::check::risks::Margins;
 use crate::checked::{narrow, saturate};
+use crate::depiction::{
+    Agreement, ClockEntry, CountRow, NodePanel, QuorumPanel, ReplicaRow, ReplicasPanel, Sibling,
+    VersionClock,
+};
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::{QuorumCount, QuorumMode, Topology};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{
-    Agreement, ClockEntry, CountRow, NodePanel, QuorumPanel, ReplicaRow, ReplicasPanel, Sibling,
-    VersionClock,
-};
 use crate::sim::world::{Health, Host, World};
 use crate::text::log;
 use std::rc::Rc;

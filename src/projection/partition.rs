@@ -6,8 +6,8 @@ mod sectors;
 
 use super::nodes::coordinators;
 use crate::checked::narrow;
+use crate::depiction::{End, NamedEnd, PartitionPanel, StandingGroup};
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::scene::{End, NamedEnd, PartitionPanel, StandingGroup};
 use crate::sim::faults::Faults;
 use crate::sim::world::World;
 use crate::sort::Sorted;

@@ -1,10 +1,10 @@
 //! Tracks a request's hops from the client to its coordinator, including retries.
 
 use super::ring::color;
+use crate::depiction::{Hop, HopChain, HopEnd};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
-use crate::scene::{Hop, HopChain, HopEnd};
 use crate::sim::flight::{Flight, FlightId};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind};
 use crate::sim::world::World;

@@ -10,10 +10,10 @@ use super::pieces::{arrow, client, disc};
 use super::views::Backdrop;
 use super::ways::{Arcs, Ways};
 use crate::checked::narrow;
-use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::scene::{
+use crate::depiction::{
     Area, ClientGlyph, Drawing, Headline, Label, Mark, NodeGlyph, Piece, PowerButton, StagePieces,
 };
+use crate::dynamo::ids::{Endpoint, NodeId};
 use std::rc::Rc;
 
 #[derive(Debug)]

@@ -14,17 +14,17 @@ use super::ring::color;
 use super::trace_index::{RequestRecord, TraceIndex};
 use super::waits;
 use crate::checked::{narrow, saturate};
+use crate::depiction::conditions::Undecided;
+use crate::depiction::{
+    AskedPart, CoordinationPanel, Counted, Gauge, ReplicaAnswer, ReplicaProgress, RequestEnding,
+    RequestKind, RequestOutcome, RequestPanel, Unheard,
+};
 use crate::dynamo::ids::{ClientId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Part};
 use crate::dynamo::note::{Note, Reason};
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
-use crate::scene::conditions::Undecided;
-use crate::scene::{
-    AskedPart, CoordinationPanel, Counted, Gauge, ReplicaAnswer, ReplicaProgress, RequestEnding,
-    RequestKind, RequestOutcome, RequestPanel, Unheard,
-};
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::sim::world::World;
 use crate::time::SimTime;

@@ -1,9 +1,9 @@
-//! Facts about the ring that several parts of the scene share.
+//! Facts about the ring that several parts of the depiction share.
 
 use crate::checked::narrow;
+use crate::depiction::NodeColor;
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::Topology;
-use crate::scene::NodeColor;
 use crate::sim::world::World;
 
 /// Number of node colors in the style sheet.

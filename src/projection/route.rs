@@ -1,7 +1,7 @@
 //! Geometry for directed line segments.
 
 use super::layout::PointF;
-use crate::scene::Area;
+use crate::depiction::Area;
 
 /// A directed line segment.
 #[derive(Clone, Copy, Debug)]

@@ -1,8 +1,8 @@
 //! Arranges the measured rates as the lines of a plot.
 
 use crate::check::scale::{SIZES, Scaling};
+use crate::depiction::{ScaleLine, ScalePlot, ScalePoint};
 use crate::dynamo::policy::Topology;
-use crate::scene::{ScaleLine, ScalePlot, ScalePoint};
 
 pub(crate) fn plot(scaling: &Scaling, presets: [&'static str; 2], capacity: u32) -> ScalePlot {
     let line = |number: usize| {

@@ -2,8 +2,8 @@
 
 use super::ring::color;
 use super::trace_index::TraceIndex;
+use crate::depiction::StaleReadPanel;
 use crate::dynamo::ids::OpId;
-use crate::scene::StaleReadPanel;
 use crate::sim::world::World;
 use std::rc::Rc;
 

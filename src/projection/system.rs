@@ -1,9 +1,9 @@
 //! The system panel, which compares the current policy with its preset.
 
 use crate::checked::narrow;
+use crate::depiction::{KnobRow, Places, RingSizes, SystemPanel};
 use crate::dynamo::policy::{Knob, KnobValue, PRESETS, Placement, Policy};
 use crate::limits::VIRTUAL_NODES_MAX;
-use crate::scene::{KnobRow, Places, RingSizes, SystemPanel};
 use crate::sim::setup::Setup;
 
 fn ring_sizes(policy: &Policy, setup: &Setup) -> Option<RingSizes> {

@@ -1,8 +1,8 @@
 //! Compares a run with its replay, on another system or after an edit.
 
 use crate::check::why::{Answer, Question};
+use crate::depiction::{Difference, OutcomeRow, SkippedStep, Spotlight};
 use crate::dynamo::ids::OpId;
-use crate::scene::{Difference, OutcomeRow, SkippedStep, Spotlight};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};

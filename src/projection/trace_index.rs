@@ -37,13 +37,13 @@ pub use tracks::{End, Track};
 pub use versions::WrittenVersion;
 
 use crate::check::findings::Finding;
+use crate::depiction::{Importance, LandmarkKind, LogLine, NodeState};
 use crate::dynamo::clock::Dot;
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::policy::Policy;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Version;
-use crate::scene::{Importance, LandmarkKind, LogLine, NodeState};
 use crate::sim::command::{Command, Seed};
 use crate::sim::history::{BranchId, History};
 use crate::sim::ledger::Ledger;

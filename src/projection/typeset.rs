@@ -1,7 +1,7 @@
 //! Fits text into a given width, using the metrics of the bundled font.
 
 use crate::checked::truncate;
-use crate::scene::{Anchor, Area, HeldValue, Label, Point, Role};
+use crate::depiction::{Anchor, Area, HeldValue, Label, Point, Role};
 use crate::text::excerpt::{could_mean, excerpt};
 use crate::text::page;
 use crate::text::short_names::{ShortNames, is_numbered_word};

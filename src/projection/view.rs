@@ -1,8 +1,10 @@
-//! The inputs to a scene.
+//! The inputs to a depiction.
 
 use super::timeline::{TimeWindow, Zoom};
-use crate::scene::RungChoice;
-use crate::scene::{FlightRole, KeysChoice, RepairChoice, Size, StageNeeds, StageView, Withheld};
+use crate::depiction::RungChoice;
+use crate::depiction::{
+    FlightRole, KeysChoice, RepairChoice, Size, StageNeeds, StageView, Withheld,
+};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;

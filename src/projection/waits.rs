@@ -1,10 +1,10 @@
 //! Reads from the engine which clients and nodes are waiting, and their deadlines.
 
 use super::nodes::state;
+use crate::depiction::{AfterWait, NodeState, Wait};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::node::{Coordination, Node, RequestInFlight, Timer};
 use crate::dynamo::quorum::put::Asked;
-use crate::scene::{AfterWait, NodeState, Wait};
 use crate::sim::traffic::shopper_behind;
 use crate::sim::world::{Ahead, Host, World};
 use crate::sort::Sorted;

@@ -1,14 +1,14 @@
 //! Builds the card for a **Why?** explanation, and compares a fork with its run.
 
 use crate::check::why::{Cargo, Fact, Inquiry, Question, Step, Trial};
+use crate::depiction::{
+    Alternative, Cause, Difference, End, FlightRole, LessonPanel, OutcomeRow, Prompt, Spotlight,
+    StoryMessage, WhyPanel,
+};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::message::{Envelope, MessageKind};
 use crate::dynamo::note::Note;
 use crate::dynamo::value::Value;
-use crate::scene::{
-    Alternative, Cause, Difference, End, FlightRole, LessonPanel, OutcomeRow, Prompt, Spotlight,
-    StoryMessage, WhyPanel,
-};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;

@@ -1,6 +1,6 @@
 //! Advice on the parts of a link that weren't understood.
 
-use crate::scene::StageView;
+use crate::depiction::StageView;
 
 const REASON_LETTERS_MAX: usize = 240;
 

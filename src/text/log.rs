@@ -53,10 +53,10 @@ pub use shortfall::*;
 pub(crate) use updates::*;
 pub(crate) use waits::*;
 
+use crate::depiction::{RequestKind, RequestOutcome};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
-use crate::scene::{RequestKind, RequestOutcome};
 use crate::sim::flight::Loss;
 use crate::time::SimDuration;
 

@@ -4,7 +4,7 @@ use super::forms::quoted;
 use super::log;
 use super::page::story_text::HELP_TITLE;
 use crate::check::findings::Finding;
-use crate::scene::ValueKind;
+use crate::depiction::ValueKind;
 use std::rc::Rc;
 
 pub(crate) const LINE_TOO_LONG: &str = "this line is too long; write one step on each line";

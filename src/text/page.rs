@@ -1,7 +1,7 @@
 //! Page text other than the log: labels, tooltips, help and empty states. An empty state should tell the user
 //! what to do next.
 
-use crate::scene::{Agreement, HeldValue, LeaderRisk, MemberStatus, NodeState, QuorumVerdict};
+use crate::depiction::{Agreement, HeldValue, LeaderRisk, MemberStatus, NodeState, QuorumVerdict};
 use crate::text::log;
 use crate::time::SimTime;
 use std::borrow::Cow;

@@ -1,8 +1,8 @@
 //! The answers to a teacher's own questions, and why a question is refused.
 
 use super::log::list;
+use crate::depiction::StageView;
 use crate::dynamo::clock::Relation;
-use crate::scene::StageView;
 use crate::sim::client::OpKind;
 use std::rc::Rc;
 

@@ -2,7 +2,7 @@
 //! so a user's own "cart" is never reworded.
 
 use super::log::many;
-use crate::scene::ValueKind;
+use crate::depiction::ValueKind;
 
 pub(crate) const SWITCHED: &str = "A new run has started. Undo brings the old one back.";
 pub(crate) const ALREADY_WRITTEN: &str =

@@ -1,4 +1,4 @@
-//! The root component. It owns the model, applies messages, performs browser requests and passes the scene
+//! The root component. It owns the model, applies messages, performs browser requests and passes the depiction
 //! down as props.
 
 use super::components::announcer::{self, Announcer};
@@ -18,7 +18,7 @@ use crate::app::{
     self, CompareMsg, EarlierRuns, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model,
     Msg, Panel, PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
 };
-use crate::scene::{Action, StandingGroup};
+use crate::depiction::{Action, StandingGroup};
 use crate::text::page::help::ShortcutAction;
 use callbacks::Callbacks;
 use gloo_events::EventListener;
@@ -356,7 +356,8 @@ impl App {
             browser::after_event(|| browser::focus_if_lost(ONWARD));
         }
         if let Some(id) = message {
-            let is_selected = self.model.scene().message.as_ref().is_some_and(|one| one.id == id);
+            let is_selected =
+                self.model.depiction().message.as_ref().is_some_and(|one| one.id == id);
             let near = if is_selected { MESSAGE_CARD } else { DELIVER_NEXT };
             // The focused button may disappear along with its message.
             browser::after_event(move || browser::focus_if_lost(near));
@@ -373,25 +374,27 @@ impl App {
     /// Announces changes to screen readers.
     fn announce(&mut self, context: &Context<Self>) {
         match self.model.first_minute() {
-            Some(scene) => self.announcer.tell([scene.headline, scene.detail].join(" ").into()),
+            Some(depiction) => {
+                self.announcer.tell([depiction.headline, depiction.detail].join(" ").into())
+            }
             None => self.announcer.listen(&self.model),
         }
         if let Some(lesson) = self.model.lesson() {
             self.announcer.tell(lesson.card.heard.clone());
         } else if let Some(line) = ChangeLine::of(self.model.run()) {
             self.announcer.tell(line.text);
-        } else if self.model.page_view() == crate::scene::StageView::Keys
-            && let Some(headline) = &self.model.scene().headline
+        } else if self.model.page_view() == crate::depiction::StageView::Keys
+            && let Some(headline) = &self.model.depiction().headline
             && KeysPanel::of(self.model.run()).choice.is_preview()
         {
             // Previews aren't in the log.
             self.announcer.tell(headline.text.clone());
         } else if !self.model.is_in_first_minute() {
             // Neither is the traffic. Its numbers keep changing, so say them once after each change.
-            let scene = self.model.scene();
-            let is_news = scene.strip.as_ref().is_some_and(|strip| strip.is_news);
+            let depiction = self.model.depiction();
+            let is_news = depiction.strip.as_ref().is_some_and(|strip| strip.is_news);
             if let Some(headline) =
-                scene.headline.as_ref().filter(|it| is_news && it.question.is_none())
+                depiction.headline.as_ref().filter(|it| is_news && it.question.is_none())
             {
                 self.announcer.tell(headline.text.clone());
             }
@@ -406,7 +409,7 @@ impl App {
         if self.model.is_in_first_minute() {
             return;
         }
-        let panel = &self.model.scene().partition;
+        let panel = &self.model.depiction().partition;
         if panel.groups != self.current_groups {
             self.partition_draft = PartitionDraft::standing(panel);
             self.current_groups.clone_from(&panel.groups);

@@ -1,6 +1,6 @@
-//! Converts scene values to SVG, CSS and ARIA attributes.
+//! Converts depiction values to SVG, CSS and ARIA attributes.
 
-use crate::scene::{
+use crate::depiction::{
     FlightRole, FlightStatus, NodeColor, NodeState, Point, Size, VersionLetter, point_attr,
     push_point,
 };

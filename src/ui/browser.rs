@@ -14,8 +14,8 @@ pub(crate) use fullscreen::set_fullscreen;
 
 use crate::app::without_overrides;
 use crate::checked::truncate;
+use crate::depiction::Point;
 use crate::export::media_type;
-use crate::scene::Point;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::prelude::*;
@@ -458,7 +458,7 @@ pub(crate) fn is_on_control(event: &Event) -> bool {
     control.is_some_and(|found| found.is_ok_and(|found| found.is_some()))
 }
 
-/// Converts CSS pixels to tenths, clamped to the range a scene supports.
+/// Converts CSS pixels to tenths, clamped to the range a depiction supports.
 pub(crate) fn tenths(pixels: f64) -> i32 {
     truncate((pixels * 10.0 + 0.5).clamp(0.0, 1_000_000.0))
 }

@@ -1,8 +1,8 @@
 //! Paints exported pictures on a canvas. Unlike an SVG image, a canvas can use the page's font and loads
 //! nothing, so no content security policy blocks it.
 
+use crate::depiction::{Anchor, px};
 use crate::export::{Element, Encoded, Paint, Picture, Rasterizer};
-use crate::scene::{Anchor, px};
 use crate::text::page::export;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;

@@ -1,7 +1,7 @@
 //! The Yew context that components use to send messages to the application.
 
 use crate::app::{DataType, MoveWord, Msg, Offer};
-use crate::scene::ValueKind;
+use crate::depiction::ValueKind;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use super::screen::DESK;
 use super::shown::Shown;
 use crate::app::change::ChangePanel;
 use crate::app::{LessonMsg, Msg, ViewMsg, WhyMsg};
-use crate::scene::{self, LessonPanel, NodePanel, Size, Spotlight, StageNeeds};
+use crate::depiction::{self, LessonPanel, NodePanel, Size, Spotlight, StageNeeds};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -65,7 +65,7 @@ const LEAST_LETTERS: &str = "least-letters";
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct StageProps {
-    pub stage: scene::Stage,
+    pub stage: depiction::Stage,
     pub is_workbench: bool,
     pub presents: bool,
     /// The selected node's panel, which lists its anti-entropy peers.
@@ -82,7 +82,7 @@ pub(crate) struct StageProps {
     /// The caption shown while a lesson fast-forwards.
     pub passing: Option<Rc<str>>,
     #[prop_or_default]
-    pub invitation: Option<scene::Invitation>,
+    pub invitation: Option<depiction::Invitation>,
     /// The state for editing messages that have arrived or were lost. It's `None` if they can't be edited.
     pub change: Option<ChangePanel>,
     /// The trace events of the step that the user points at.
@@ -185,30 +185,30 @@ fn change_controls(props: &StageProps) -> Option<Html> {
     Some(html! { <ChangeControls {arrows} {panel} /> })
 }
 
-fn scroller(stage: &scene::Stage, layer: Option<Html>) -> Option<Html> {
+fn scroller(stage: &depiction::Stage, layer: Option<Html>) -> Option<Html> {
     stage.sequence.clone().map(|sequence| html! { <SequenceWindow {sequence}>{ layer.unwrap_or_default() }</SequenceWindow> })
 }
 
-fn stage_class(stage: &scene::Stage) -> Classes {
+fn stage_class(stage: &depiction::Stage) -> Classes {
     classes!("stage", stage.is_ring.then_some("is-ring"))
 }
 
 /// Wraps a stage in the element whose size is reported to the model. A stage that is too large for it scrolls, also by
 /// keyboard.
-fn in_room(room: NodeRef, stage: &scene::Stage, drawn: Html) -> Html {
+fn in_room(room: NodeRef, stage: &depiction::Stage, drawn: Html) -> Html {
     let is_outgrown = stage.overflow >= 5;
     html! { <div ref={room} class={classes!("stage-room", is_outgrown.then_some("is-outgrown"))} tabindex={is_outgrown.then_some("0")}>{ drawn }</div> }
 }
 
 /// Returns the CSS variable for how much taller a stage is than its container. The value is rounded to whole pixels, which
 /// keeps the container's size exact.
-pub(crate) fn overflow_style(stage: &scene::Stage) -> String {
+pub(crate) fn overflow_style(stage: &depiction::Stage) -> String {
     format!("--overflow:{}px", (stage.overflow + 5) / 10)
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct PlainStageProps {
-    pub stage: scene::Stage,
+    pub stage: depiction::Stage,
     pub light: Spotlight,
     /// Called with the clicked node. If `None`, the stage isn't interactive.
     pub on_node: Option<Callback<u16>>,
@@ -260,7 +260,7 @@ fn use_room(options: RoomOptions) -> NodeRef {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ForkStageProps {
-    pub stage: scene::Stage,
+    pub stage: depiction::Stage,
     pub light: Spotlight,
 }
 
@@ -275,7 +275,7 @@ pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
 /// Draws the stage's picture. An interactive stage passes `presses`: the click handler, and the click targets of the
 /// ring's arrows.
 fn picture(
-    stage: &scene::Stage,
+    stage: &depiction::Stage,
     light: &Spotlight,
     presses: Option<(Callback<MouseEvent>, Option<Html>)>,
 ) -> Html {
@@ -284,7 +284,7 @@ fn picture(
     let has_buttons = onclick.is_some();
     let sides = || html! { <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} /> };
     // A column's fill would change a side's tint.
-    let is_under_sides = stage.view == scene::StageView::Quorum;
+    let is_under_sides = stage.view == depiction::StageView::Quorum;
     let shapes = |depth| html! { <ShapeLayer drawing={stage.drawing.clone()} {depth} /> };
     let class = classes!(
         "stage-picture",

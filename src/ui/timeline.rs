@@ -5,7 +5,7 @@ use super::attributes::view_box;
 use super::hooks::{use_size, use_wheel_zoom};
 use super::link::use_link;
 use crate::app::ViewMsg;
-use crate::scene::{self, Size};
+use crate::depiction::{self, Size};
 use crate::text::page::{labels, timeline};
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -33,9 +33,9 @@ use tools::Tools;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct TimelineProps {
-    pub picture: Rc<scene::Timeline>,
+    pub picture: Rc<depiction::Timeline>,
     pub now: SimTime,
-    pub overlay: Rc<scene::TimelineOverlay>,
+    pub overlay: Rc<depiction::TimelineOverlay>,
     /// The selected message.
     pub message: Option<u64>,
 }
@@ -74,7 +74,7 @@ pub(crate) fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-fn drawing(picture: &Rc<scene::Timeline>, now: SimTime) -> Html {
+fn drawing(picture: &Rc<depiction::Timeline>, now: SimTime) -> Html {
     let scale = &picture.scale;
     html! {
         <svg class="timeline-picture" viewBox={view_box(picture.size)} preserveAspectRatio="none"

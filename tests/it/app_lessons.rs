@@ -4,8 +4,10 @@ use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, MergeChoice, Model, Msg,
     Request, Tab, TimeMsg, Tone, update,
 };
+use crate::depiction::{
+    AnswerForm, LessonCard, LessonList, LessonPart, Onward, PuzzleCard, Reveal,
+};
 use crate::effort;
-use crate::scene::{AnswerForm, LessonCard, LessonList, LessonPart, Onward, PuzzleCard, Reveal};
 use crate::tests::it::clusters;
 use crate::tests::scenarios::{files_of, read};
 use crate::{lesson, link};
@@ -384,7 +386,7 @@ fn an_unexpected_action_gets_feedback() {
     let mut model = Model::new();
     open(&mut model, "lesson=siblings&step=6");
     assert!(!is_missed(&model), "nothing was tried");
-    let siblings = model.scene().clients[0].siblings.clone();
+    let siblings = model.depiction().clients[0].siblings.clone();
     let smaller = siblings.iter().min_by_key(|sibling| sibling.items.len()).expect("two siblings");
     update(&mut model, Msg::Client(0, ClientMsg::Merge(MergeChoice::Keep(smaller.id))));
     watch(&mut model);
@@ -400,12 +402,12 @@ fn a_lesson_shows_its_key_before_the_first_put() {
         let mut model = Model::new();
         open(&mut model, &format!("lesson={}", name_of(&path)));
         // These lessons store numbered carts.
-        use crate::scene::StageView::{Keys, Repair};
+        use crate::depiction::StageView::{Keys, Repair};
         if matches!(model.page_view(), Keys | Repair) || model.drafts().is_empty() {
             continue;
         }
         checked += 1;
-        let key = model.scene().versions.key.clone();
+        let key = model.depiction().versions.key.clone();
         assert!(read(&path).contains(&format!(r#""key": "{key}""#)), "{}: {key}", path.display());
         assert!(model.drafts().iter().all(|draft| draft.key == key), "{}", path.display());
     }

@@ -29,8 +29,8 @@ fn a_link_opens_the_same_picture_paused_at_its_moment() {
     let position = other.position();
     assert_eq!((position.now, position.playback), (SimTime(14_000), Playback::Paused));
     assert!(position.in_past);
-    assert_eq!(other.scene().stage, model.scene().stage);
-    assert_eq!(other.scene().account, model.scene().account);
+    assert_eq!(other.depiction().stage, model.depiction().stage);
+    assert_eq!(other.depiction().account, model.depiction().account);
 }
 
 #[test]
@@ -50,12 +50,12 @@ fn an_invalid_run_shows_a_notice_with_the_location() {
         let mut model = Model::new();
         update(&mut model, Msg::Client(0, ClientMsg::Put));
         play(&mut model);
-        let before = model.scene();
+        let before = model.depiction();
         update(&mut model, FileMsg::OpenText(text.to_owned()));
         let (tone, said) = notice(&model);
         assert_eq!(tone, Tone::Error, "{text}");
         snapshot::sentence(&format!("notices: opening {what}"), &said, data);
-        assert_eq!(*before, *model.scene(), "{text}");
+        assert_eq!(*before, *model.depiction(), "{text}");
     }
 }
 
@@ -79,7 +79,7 @@ fn every_example_opens_at_its_beginning_and_can_be_played_to_its_end() {
         assert!(model.position().at_start, "{}", example.name);
         assert_eq!(model.document().title(), example.title);
         update(&mut model, TimeMsg::JumpToEnd);
-        assert!(!model.scene().account.is_empty(), "{}", example.name);
+        assert!(!model.depiction().account.is_empty(), "{}", example.name);
     }
     update(&mut model, FileMsg::OpenText("example=nothing".to_owned()));
     assert_eq!(notice(&model).0, Tone::Error);
@@ -120,7 +120,7 @@ fn impossible_actions_are_refused() {
         assert!(model.position().at_start, "{msg:?}");
     }
     update(&mut model, ClusterMsg::SetQuorum { n: 9, r: 0, w: 200 });
-    let quorum = model.scene().quorum.clone();
+    let quorum = model.depiction().quorum.clone();
     assert_eq!((quorum.n, quorum.r, quorum.w, quorum.n_most), (6, 1, 6, 6));
     update(&mut model, Msg::Client(0, ClientMsg::TypeKey(String::new())));
     update(&mut model, Msg::Client(0, ClientMsg::Put));

@@ -3,7 +3,7 @@
 //! snapshot.
 
 use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, update};
-use crate::scene::Scene;
+use crate::depiction::Depiction;
 use crate::tests::it::playing::{play, walk_both_ways};
 use crate::tests::snapshot;
 use std::fmt::Write;
@@ -14,12 +14,12 @@ fn run(model: &mut Model, msg: Msg) {
 }
 
 /// Formats the panel state, and the time and importance of each log line starting at index `from`.
-fn text(scene: &Scene, from: usize) -> String {
+fn text(depiction: &Depiction, from: usize) -> String {
     let mut out = String::new();
-    for line in &scene.account[from..] {
+    for line in &depiction.account[from..] {
         writeln!(out, "{} us {:?}", line.at.as_us(), line.importance).unwrap();
     }
-    if let Some(request) = &scene.request {
+    if let Some(request) = &depiction.request {
         let (kind, outcome) = (request.kind, request.outcome);
         write!(out, "{kind:?} {outcome:?}").unwrap();
         for way in &request.path {
@@ -39,15 +39,15 @@ fn text(scene: &Scene, from: usize) -> String {
         }
         writeln!(out).unwrap();
     }
-    write!(out, "{:?}:", scene.replicas.agreement).unwrap();
-    for row in &scene.replicas.rows {
+    write!(out, "{:?}:", depiction.replicas.agreement).unwrap();
+    for row in &depiction.replicas.rows {
         let siblings: Vec<String> = row.siblings.iter().map(|one| one.items.join("+")).collect();
         let stands = row.stands_in_for.as_ref().map_or(String::new(), |of| format!(" for {of}"));
         write!(out, " {}{stands}[{}]", row.name, siblings.join("|")).unwrap();
     }
     writeln!(out).unwrap();
     write!(out, "versions:").unwrap();
-    for version in &scene.versions.versions {
+    for version in &depiction.versions.versions {
         let live = if version.live { "*" } else { "" };
         write!(out, " {}:{}{live}", version.author, version.text).unwrap();
     }
@@ -79,11 +79,11 @@ fn a_replica_dies_and_two_carts_meet() {
     let (mut found, mut told) = (String::new(), 0);
     for (title, msgs) in chapters {
         msgs.iter().for_each(|msg| run(&mut model, msg.clone()));
-        let scene = model.scene();
-        writeln!(found, "== {title}\n{}", text(&scene, told)).unwrap();
-        let log: Vec<&str> = scene.account[told..].iter().map(|line| &*line.text).collect();
+        let depiction = model.depiction();
+        writeln!(found, "== {title}\n{}", text(&depiction, told)).unwrap();
+        let log: Vec<&str> = depiction.account[told..].iter().map(|line| &*line.text).collect();
         snapshot::sentence(&format!("story: {title}"), &log.join("\n"), &[]);
-        told = scene.account.len();
+        told = depiction.account.len();
     }
     snapshot::file(snapshot::Kind::Data, "it/story.txt", &found);
     walk_both_ways(&mut model);

@@ -4,8 +4,8 @@ use crate::app::{
     ClientMsg, ExportChoice, ExportMsg, ExportSettings, FileMsg, Model, Msg, Request, TimeMsg,
     ViewMsg, update,
 };
+use crate::depiction::{FlightLabel, FlightRole, StageView};
 use crate::export::{Content, Element, FORMATS, Look, Picture};
-use crate::scene::{FlightLabel, FlightRole, StageView};
 use crate::tests::it::stage_boxes::{STAGES, texts};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -44,7 +44,7 @@ fn a_version_keeps_its_color_through_merges_and_rewinds() {
         let mut model = opened(&format!("at=0&example={name}&view=versions"));
         let mut colors = BTreeMap::new();
         let mut look = |model: &Model| {
-            for cart in model.scene().stage.nodes.iter().flat_map(|node| &node.holds) {
+            for cart in model.depiction().stage.nodes.iter().flat_map(|node| &node.holds) {
                 let color = cart.color.expect("a color");
                 let first = colors.entry((cart.text.clone(), cart.clock.clone())).or_insert(color);
                 assert_eq!(*first, color, "{name}: {cart:?}");
@@ -67,7 +67,7 @@ fn siblings_have_their_writers_colors_whoever_wrote_first() {
             update(&mut model, Msg::Client(client, ClientMsg::Put));
             update(&mut model, TimeMsg::JumpToEnd);
         }
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         let holds =
             &stage.nodes.iter().find(|node| node.replica.is_some()).expect("a replica").holds;
         let shown: Vec<_> =
@@ -81,7 +81,7 @@ fn writes_and_copies_show_their_items_and_hints_still_look_different() {
     let mut roles = Vec::new();
     for name in ["two-carts", "sloppy-read", "stale-read"] {
         each_step(&mut opened(&format!("at=0&example={name}")), |model| {
-            for flight in model.scene().stage.flights.iter() {
+            for flight in model.depiction().stage.flights.iter() {
                 let must_carry = matches!(
                     flight.label,
                     FlightLabel::ReplicaPut | FlightLabel::HintedPut(_) | FlightLabel::Copy(1 | 2)
@@ -109,7 +109,7 @@ fn a_card_in_the_versions_view_shows_the_timestamp_that_the_version_has() {
     let mut model = opened("example=fast-clock");
     update(&mut model, TimeMsg::JumpToEnd);
     let on_cards = |model: &Model| -> BTreeSet<String> {
-        let nodes = &model.scene().stage.nodes;
+        let nodes = &model.depiction().stage.nodes;
         nodes
             .iter()
             .flat_map(|node| &node.holds)
@@ -120,8 +120,8 @@ fn a_card_in_the_versions_view_shows_the_timestamp_that_the_version_has() {
     let on_ring = on_cards(&model);
     update(&mut model, ViewMsg::ShowView(StageView::Versions));
     assert_eq!(on_cards(&model), on_ring, "the timestamp decides a conflict");
-    let scene = model.scene();
-    let live = scene.versions.versions.iter().find(|version| version.live).expect("a winner");
+    let depiction = model.depiction();
+    let live = depiction.versions.versions.iter().find(|version| version.live).expect("a winner");
     let digits =
         |text: String| text.replace(|it: char| !it.is_ascii_digit(), "").parse::<i64>().ok();
     let shown: Vec<_> = on_cards(&model).into_iter().map(digits).collect();
@@ -140,7 +140,7 @@ fn no_card_counts_the_items_that_it_leaves_out() {
         for &(size, is_large, needs) in &*STAGES {
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
-            let stage = &model.scene().stage;
+            let stage = &model.depiction().stage;
             let cards = stage.nodes.iter().map(|node| &node.marks[..]);
             for label in cards.chain(stage.clients.iter().map(|one| &one.marks[..])).flat_map(texts)
             {
@@ -161,7 +161,7 @@ fn an_exported_stage_has_the_whole_headline_and_the_quorum() {
         let mut model = opened(&format!("scene={scene}"));
         update(&mut model, TimeMsg::JumpToEnd);
         let (picture, lines) = exported(&mut model, "stage.svg");
-        let headline = model.scene().headline.clone().expect("a headline").text;
+        let headline = model.depiction().headline.clone().expect("a headline").text;
         assert!(
             lines.join(" ").contains(&*headline) && picture.title.contains(&*headline),
             "{lines:?}"

@@ -1,8 +1,8 @@
 //! When there are too many messages to read, the stage draws them as dots without routes or labels.
 
-use crate::projection::{SceneCache, Selection, View};
+use crate::depiction::{FlightShape, FlightStatus, Stage};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::scenario;
-use crate::scene::{FlightShape, FlightStatus, Stage};
 use crate::sim::history::Cursor;
 
 /// Puts that each fan out to eleven nodes, on a lossy network.
@@ -45,16 +45,17 @@ fn is_right(stage: &Stage, selected: Option<u64>) {
 fn messages_are_dots_exactly_while_there_are_too_many_to_read() {
     let scenario = scenario::parse(BUSY).expect("a well-formed file");
     let mut history = scenario::play(&scenario).history;
-    let (mut cache, mut seen) = (SceneCache::default(), [0_u32; 2]);
+    let (mut cache, mut seen) = (DepictionCache::default(), [0_u32; 2]);
     for cursor in 0..=history.edge().0 {
         history.seek(Cursor(cursor));
         let last = history.world().flights().last().map(|flight| flight.id.0);
         for message in [None, last] {
             let selection = Selection { message, ..Selection::default() };
             let time = history.world().now();
-            let scene = cache.scene(&View { history: &history, time, selection: &selection });
-            is_right(&scene.stage, message);
-            seen[usize::from(scene.stage.is_crowded)] += 1;
+            let depiction =
+                cache.depiction(&View { history: &history, time, selection: &selection });
+            is_right(&depiction.stage, message);
+            seen[usize::from(depiction.stage.is_crowded)] += 1;
         }
     }
     assert!(seen.iter().all(|count| *count > 0), "both were seen: {seen:?}");

@@ -2,11 +2,11 @@
 
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
 use crate::check::risks::Margins;
+use crate::depiction::{QuorumVerdict, StageView};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::scenario::{self, ProblemKind};
-use crate::scene::{QuorumVerdict, StageView};
 use crate::sim::history::History;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::trace::TraceKind;
@@ -120,7 +120,7 @@ fn one_write_crosses_and_three_answers_return_in_time() {
 fn the_quorum_card_counts_by_data_center() {
     let card = |r: &str, w: &str| {
         let model = opened(&with("cluster.quorum", json!({"r": r, "w": w})));
-        let (panel, margins) = (&model.scene().quorum, Margins::of(model.history().world()));
+        let (panel, margins) = (&model.depiction().quorum, Margins::of(model.history().world()));
         (panel.r, panel.w, panel.verdict, (margins.puts, margins.gets, margins.disks - 1))
     };
     let verdict = |locally, everywhere| QuorumVerdict::ByDataCenter { locally, everywhere };
@@ -164,7 +164,7 @@ fn the_page_keeps_a_run_with_data_centers_valid() {
     update(&mut model, FileMsg::StartOver);
     assert_eq!(saved(&model).world().cluster().policy, policy);
     update(&mut model, FileMsg::ChoosePreset("riak"));
-    assert_eq!((model.scene().quorum.n, saved(&model).world().hosts().len()), (3, 6));
+    assert_eq!((model.depiction().quorum.n, saved(&model).world().hosts().len()), (3, 6));
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn every_view_draws_data_centers_and_missing_replicas() {
             update(&mut model, time);
             for view in [Ring, Quorum, Versions, Keys, Repair, Gossip] {
                 update(&mut model, ViewMsg::ShowView(view));
-                assert!(!model.scene().stage.nodes.is_empty(), "{name}: {view:?}");
+                assert!(!model.depiction().stage.nodes.is_empty(), "{name}: {view:?}");
             }
         }
     }

@@ -2,12 +2,12 @@
 //! headlines and explanations.
 
 use crate::check::why::{Change, Fact, Inquiry, Obstacle, Question};
+use crate::depiction::{Depiction, Stage};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Level;
-use crate::projection::{Selection, View, scene};
+use crate::projection::{Selection, View, depiction};
 use crate::scenario;
-use crate::scene::{Scene, Stage};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::tests::it::playing::named;
@@ -53,8 +53,8 @@ fn write_then_read(levels: (&str, &str)) -> History {
     )
 }
 
-fn scene_of(history: &History) -> Scene {
-    scene(&View { history, time: history.world().now(), selection: &selection(history) })
+fn depiction_of(history: &History) -> Depiction {
+    depiction(&View { history, time: history.world().now(), selection: &selection(history) })
 }
 
 fn words(stage: &Stage) -> Vec<&str> {
@@ -118,7 +118,7 @@ fn each_data_center_shows_what_the_level_needs_there() {
         ),
     ];
     for (level, expected) in cases {
-        let stage = scene_of(&write_then_read((level, level))).stage;
+        let stage = depiction_of(&write_then_read((level, level))).stage;
         let mut said = words(&stage);
         said.retain(|it| it.starts_with("Frankfurt:") || it.starts_with("Virginia:"));
         assert_eq!(said, expected);
@@ -131,8 +131,8 @@ fn each_data_center_shows_what_the_level_needs_there() {
 fn a_promised_overlap_happens_for_every_pair_of_levels() {
     for (w, r) in LEVELS.into_iter().flat_map(|w| LEVELS.map(|r| (w, r))) {
         let written = run(&two_regions(), (w, r), json!([put(), {"run_until": {"op": "put"}}]));
-        let said = words(&scene_of(&written).stage).join(" ");
-        let [write, read] = bands(&scene_of(&write_then_read((w, r))).stage);
+        let said = words(&depiction_of(&written).stage).join(" ");
+        let [write, read] = bands(&depiction_of(&write_then_read((w, r))).stage);
         let can_miss = said.contains("can miss");
         assert_ne!(can_miss, said.contains("must overlap"), "{w} {r}: {said}");
         assert!(can_miss || !write.is_disjoint(&read), "{w} {r}: {said}");
@@ -184,7 +184,7 @@ fn levels_survive_as_many_racks_and_data_centers_as_the_page_says() {
     ];
     for ((centers, racks), level) in clusters.iter().flat_map(|it| LEVELS.map(|level| (it, level)))
     {
-        let [writes, reads] = scene_of(&run(centers, (level, level), json!([]))).quorum.outages;
+        let [writes, reads] = depiction_of(&run(centers, (level, level), json!([]))).quorum.outages;
         assert_eq!(writes, reads);
         let most = writes.racks.expect("several racks");
         assert!(
@@ -212,7 +212,7 @@ fn explained(name: &str, history: &History) -> Inquiry {
         inquiry.advance(history, u32::MAX);
     }
     let words = Wording::new(world, inquiry.ledger());
-    let mut lines = vec![scene_of(history).headline.expect("a headline").text.to_string()];
+    let mut lines = vec![depiction_of(history).headline.expect("a headline").text.to_string()];
     lines.extend(inquiry.steps().into_iter().flatten().map(|step| words.step(step)));
     lines.extend(inquiry.alternatives().filter_map(|(change, trial)| {
         Some(format!(
@@ -259,7 +259,7 @@ fn a_headline_says_which_data_center_lacks_a_write_until_it_arrives() {
     for (ms, is_lacking) in [("20ms", true), ("60ms", false)] {
         let history =
             run(&two_regions(), ("local_quorum", "local_quorum"), json!([put(), {"advance": ms}]));
-        let text = scene_of(&history).headline.expect("a headline").text;
+        let text = depiction_of(&history).headline.expect("a headline").text;
         assert_eq!(
             &*text == "Saved in Frankfurt. Virginia doesn't have it yet.",
             is_lacking,

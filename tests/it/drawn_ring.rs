@@ -1,6 +1,6 @@
 //! Reads the ring out of a stage's drawing.
 
-use crate::scene::{Hue, Mark, Point, Role, SpotTarget, Stage};
+use crate::depiction::{Hue, Mark, Point, Role, SpotTarget, Stage};
 use std::collections::BTreeSet;
 
 impl Stage {

@@ -1,11 +1,11 @@
 //! Figures of seeded stories are whole and readable, or are refused with a width that works.
 
+use crate::depiction::{End, StageView};
 use crate::effort;
 use crate::export::Picture;
 use crate::export::figure::{FigureStyle, FigureWidth, TooNarrow, draw};
 use crate::notation;
-use crate::projection::{Selection, View, scene};
-use crate::scene::{End, StageView};
+use crate::projection::{Selection, View, depiction};
 use crate::sim::history::History;
 use crate::sim::random::{Stream, StreamPurpose};
 
@@ -175,7 +175,7 @@ fn each_side_of_a_partition_lies_together() {
         ("Split: A, Ann, Bo | B, C; Ann puts 1; Bo gets", "aAbBC"),
         ("Split: B, Ann | A, C, Bo; Ann puts 1; Heal; Split: B, C, Ann | A, Bo; Bo gets", "aBCAb"),
     ] {
-        let stage = viewed(&played(story), StageView::Sequence, scene).stage;
+        let stage = viewed(&played(story), StageView::Sequence, depiction).stage;
         let letter = |lane: &(End, i32)| match lane.0 {
             End::Node(node) => ['A', 'B', 'C'][usize::from(node)],
             End::Client(client) => ['a', 'b'][usize::from(client)],
@@ -191,9 +191,9 @@ fn each_side_of_a_partition_lies_together() {
 fn an_ignored_write_has_its_arrow_however_narrow_the_stage_is() {
     let story = "Cassandra; x starts as 3; Set A's clock to +4 s; Set Ida's clock to +4 s; Ida deletes via A; Jo puts 4 via B; Jo gets via C";
     let stage = viewed(&played(story), StageView::Sequence, |view| {
-        let needs = crate::scene::StageNeeds { controls: true, least_letters: 0 };
+        let needs = crate::depiction::StageNeeds { controls: true, least_letters: 0 };
         let selection = Selection { needs, ..view.selection.clone() };
-        scene(&View { selection: &selection, ..*view }).stage
+        depiction(&View { selection: &selection, ..*view }).stage
     });
     let arrows = &stage.sequence.expect("a diagram").arrows;
     let from_b = |to| {
@@ -210,7 +210,7 @@ fn a_repair_shows_the_late_answer_that_it_comes_from() {
     let history = played(
         "W = 1, R = 1, strict; x starts as 0; Ann puts 1 via A; Drop the write to C; Bo gets via C",
     );
-    let arrows = viewed(&history, StageView::Sequence, scene)
+    let arrows = viewed(&history, StageView::Sequence, depiction)
         .stage
         .sequence
         .expect("a diagram")

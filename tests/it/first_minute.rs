@@ -1,7 +1,7 @@
 //! Every beat of the intro describes the run correctly, whichever replica the visitor kills.
 
 use crate::app::{ClientMsg, FileMsg, FirstMinuteMsg, Model, Msg, Request, TimeMsg, update};
-use crate::scene::{Activity, Beat, NodeGlyph, NodeState, RequestKind, RequestOutcome};
+use crate::depiction::{Activity, Beat, NodeGlyph, NodeState, RequestKind, RequestOutcome};
 use std::rc::Rc;
 
 const FRAME_US: u64 = 20_000;
@@ -24,7 +24,7 @@ fn beat(model: &Model) -> Beat {
 }
 
 fn holders(model: &Model) -> Vec<Rc<NodeGlyph>> {
-    model.scene().stage.nodes.iter().filter(|node| !node.holds.is_empty()).cloned().collect()
+    model.depiction().stage.nodes.iter().filter(|node| !node.holds.is_empty()).cloned().collect()
 }
 
 /// Returns the number of items in each version on each node that has any.
@@ -63,14 +63,14 @@ fn the_story_holds_for_every_replica() {
         assert_eq!(items(&model), [[1]; 3]);
         assert_eq!(play(&mut model, FirstMinuteMsg::Kill(victim.id), &clock), Beat::Saved);
         let saved = Activity::Ended(RequestKind::Put, RequestOutcome::Ok);
-        assert_eq!(model.scene().stage.clients[0].activity, saved);
+        assert_eq!(model.depiction().stage.clients[0].activity, saved);
         let stand_in =
             holders(&model).into_iter().find(|node| node.replica.is_none()).expect("a stand-in");
         assert_eq!(stand_in.hints_for, [Rc::clone(&victim.name)]);
         assert!(names(&model, &stand_in) && names(&model, victim));
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Returned);
         assert_eq!(items(&model), [[2]; 3]);
-        let nodes = model.scene().stage.nodes.clone();
+        let nodes = model.depiction().stage.nodes.clone();
         assert!(nodes.iter().all(|node| node.suspected_by.is_empty()), "the cards fit the text");
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Conflict);
         let mut carts = holders(&model).into_iter().flat_map(|node| node.holds.to_vec());
@@ -107,14 +107,14 @@ fn the_three_servers_after_the_cart_keep_it() {
 #[test]
 fn a_node_without_a_copy_stays_up_and_a_replica_is_suggested() {
     let mut model = begun();
-    let scene = model.scene();
-    let empty: Vec<_> = scene.stage.nodes.iter().filter(|node| node.holds.is_empty()).collect();
+    let depiction = model.depiction();
+    let empty: Vec<_> = depiction.stage.nodes.iter().filter(|node| node.holds.is_empty()).collect();
     assert!(!empty.is_empty(), "every node has a copy");
     for node in empty {
         update(&mut model, FirstMinuteMsg::Kill(node.id));
         assert_eq!(beat(&model), Beat::Invite);
         assert!(names(&model, node) && holders(&model).iter().any(|one| names(&model, one)));
-        assert!(model.scene().stage.nodes.iter().all(|node| node.state == NodeState::Up));
+        assert!(model.depiction().stage.nodes.iter().all(|node| node.state == NodeState::Up));
     }
 }
 

@@ -2,10 +2,10 @@
 //! it reads from the run.
 
 use crate::app::{ClusterMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
+use crate::depiction::{FlightShape, Hue, Point, Size, StageAction, StageNeeds, StageView};
 use crate::dynamo::policy::PRESETS;
 use crate::projection::{self, Selection, View};
 use crate::scenario;
-use crate::scene::{FlightShape, Hue, Point, Size, StageAction, StageNeeds, StageView};
 use crate::tests::it::app_lessons::{onward, open};
 use crate::tests::it::stage_boxes::{STAGES, faults, stages, texts};
 use crate::tests::it::stage_data::is_inside;
@@ -22,7 +22,7 @@ fn opened(link: &str) -> Model {
 
 /// Finds the label on the stage that begins like "3 of 8", and returns its two numbers.
 fn count(model: &Model) -> Option<(usize, usize)> {
-    let drawing = model.scene().stage.drawing.clone();
+    let drawing = model.depiction().stage.drawing.clone();
     drawing.below.iter().flat_map(|shape| texts(&shape.marks)).find_map(|label| {
         let (part, rest) = label.text.split_once(" of ")?;
         Some((part.parse().ok()?, rest.split(' ').next()?.parse().ok()?))
@@ -44,13 +44,13 @@ fn watch(model: &mut Model, mut look: impl FnMut(&Model)) -> u64 {
 #[test]
 fn the_switch_makes_a_join_spread_in_rounds_that_can_be_followed() {
     let mut model = opened("nodes=8&gossip=1s");
-    let buttons = model.scene().stage.drawing.buttons.clone();
+    let buttons = model.depiction().stage.drawing.buttons.clone();
     for button in &buttons {
         if let StageAction::SetKnob(knob, value) = button.action {
             update(&mut model, ClusterMsg::SetKnob(knob, value));
         }
     }
-    let pressed = model.scene().stage.drawing.buttons.clone();
+    let pressed = model.depiction().stage.drawing.buttons.clone();
     assert_eq!(Vec::from_iter(pressed.iter().filter_map(|it| it.is_pressed)), [true; 2]);
     update(&mut model, ClusterMsg::AddNode);
     assert_eq!(count(&model), Some((1, 9)));
@@ -66,7 +66,7 @@ fn a_crash_plays_until_every_detector_has_decided() {
         let mut model = opened(&format!("preset={preset}&nodes=5"));
         update(&mut model, ClusterMsg::Crash(1));
         let seconds = watch(&mut model, |model| {
-            let suspecting = model.scene().stage.nodes[1].suspected_by.len();
+            let suspecting = model.depiction().stage.nodes[1].suspected_by.len();
             assert_eq!(count(model), Some((suspecting, 4)), "{preset}");
         });
         assert_eq!(count(&model), Some((4, 4)), "{preset}");
@@ -95,10 +95,10 @@ fn every_preset_shows_its_count_on_every_stage() {
 fn an_open_question_hides_how_nodes_decide() {
     let mut model = Model::new();
     open(&mut model, "lesson=gossip&step=2");
-    let asked = model.scene().stage.drawing.description.clone();
+    let asked = model.depiction().stage.drawing.description.clone();
     update(&mut model, LessonMsg::Choose(0));
     onward(&mut model);
-    assert!(model.scene().stage.drawing.description.len() > asked.len() + 40, "{asked}");
+    assert!(model.depiction().stage.drawing.description.len() > asked.len() + 40, "{asked}");
 }
 
 #[test]
@@ -110,8 +110,9 @@ fn routine_gossip_has_no_labels() {
     let mut shapes = Vec::new();
     for time in (0..200).map(|ms| SimTime(ms * 1_000)) {
         history.seek_time(time);
-        let scene = projection::scene(&View { history: &history, time, selection: &selection });
-        shapes.extend(scene.stage.flights.iter().map(|flight| flight.shape));
+        let depiction =
+            projection::depiction(&View { history: &history, time, selection: &selection });
+        shapes.extend(depiction.stage.flights.iter().map(|flight| flight.shape));
     }
     assert!(!shapes.is_empty() && !shapes.contains(&FlightShape::Pill));
 }
@@ -136,7 +137,7 @@ fn lesson_after(step: u32) -> impl Iterator<Item = (Model, Size)> {
 #[test]
 fn the_lesson_fits_its_stage_and_labels_the_node_that_suspects() {
     for (model, size) in lesson_after(3) {
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         assert_eq!((stage.size, faults(stage)), (size, Vec::new()));
         let disc = stage.nodes[0].area;
         let warnings = stage.drawing.below.iter().filter(|it| it.hue == Hue::Warning);
@@ -148,7 +149,7 @@ fn the_lesson_fits_its_stage_and_labels_the_node_that_suspects() {
 #[test]
 fn the_sides_of_a_partition_fill_the_circle() {
     for (model, size) in lesson_after(5) {
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         assert_eq!((stage.cuts.len(), faults(stage)), (1, Vec::new()), "{size:?}");
         let center = stage.partition_tag.as_ref().expect("a tag").area.middle();
         for node in stage.nodes.iter() {

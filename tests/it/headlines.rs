@@ -1,7 +1,7 @@
 //! The headline names the cause of an outcome.
 
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, WhyMsg, update};
-use crate::scene::{End, Size};
+use crate::depiction::{End, Size};
 use crate::tests::it::stage_boxes::faults;
 use crate::tests::snapshot;
 
@@ -63,7 +63,7 @@ fn outcomes_name_their_causes() {
         ),
     ];
     for (name, actions, cause) in cases {
-        let text = after(&actions).scene().headline.clone().expect("a headline").text;
+        let text = after(&actions).depiction().headline.clone().expect("a headline").text;
         snapshot::sentence(&format!("headlines: {name}"), &text, &[cause]);
     }
 }
@@ -73,7 +73,7 @@ fn siblings_fit_the_cards_of_the_narrowest_phone() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("example=two-carts&at=390000".into()));
     model.resize_stage(Size { width: 3_200, height: 2_550 });
-    assert_eq!(faults(&model.scene().stage), [""; 0]);
+    assert_eq!(faults(&model.depiction().stage), [""; 0]);
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn why_asks_about_the_headline() {
             verdicts,
             "{name}"
         );
-        let headline = model.scene().headline.clone().expect("a headline");
+        let headline = model.depiction().headline.clone().expect("a headline");
         assert_eq!(headline.question.map(<&str>::from), question, "{name}: {}", headline.text);
         update(&mut model, WhyMsg::AskAboutStage);
         assert_eq!(

@@ -32,7 +32,7 @@ fn nothing_covers_anything_in_a_typed_history() {
         for &(size, is_large, needs) in STAGES.iter() {
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
-            let stage = &model.scene().stage;
+            let stage = &model.depiction().stage;
             assert_eq!(faults(stage), [""; 0], "{link} on {size:?}");
             assert!(stage.drawing.description.contains(&format!("{name}{}: ", clients - 1)));
             assert!(stage.drawing.buttons.len() >= 4, "no ladder for {link} on {size:?}");

@@ -1,7 +1,7 @@
 //! The node and message inspectors match the engine's state.
 
 use crate::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::scene::{FlightLabel, MemberStatus, MessageEnd};
+use crate::depiction::{FlightLabel, MemberStatus, MessageEnd};
 use crate::sim::flight::Loss;
 use crate::tests::it::playing::{opened, play};
 
@@ -19,8 +19,8 @@ fn a_silent_node_is_suspected_and_shows_its_phi() {
     let mut model = opened(SILENCE);
     update(&mut model, TimeMsg::JumpToEnd);
     update(&mut model, ViewMsg::SelectNode(Some(0)));
-    let scene = model.scene();
-    let node = scene.node.as_ref().expect("a node is selected");
+    let depiction = model.depiction();
+    let node = depiction.node.as_ref().expect("a node is selected");
     let suspects: Vec<&str> = node.suspects.iter().map(AsRef::as_ref).collect();
     assert_eq!(suspects, ["C"]);
     let over = node.phis.iter().filter(|(_, phi)| *phi > 8_000);
@@ -33,12 +33,12 @@ fn a_message_shows_what_it_carries() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     let carries = loop {
-        let scene = model.scene();
-        let mut flights = scene.stage.flights.iter();
+        let depiction = model.depiction();
+        let mut flights = depiction.stage.flights.iter();
         if let Some(put) = flights.find(|flight| flight.label == FlightLabel::ReplicaPut) {
             update(&mut model, ViewMsg::SelectMessage(Some(put.id)));
-            let scene = model.scene();
-            break scene.message.as_ref().expect("a message is selected").carries.clone();
+            let depiction = model.depiction();
+            break depiction.message.as_ref().expect("a message is selected").carries.clone();
         }
         update(&mut model, TimeMsg::StepForward);
     };
@@ -54,8 +54,8 @@ fn a_run_that_was_stopped_in_the_middle_goes_on_when_its_reader_says_so() {
     for _ in 0..3 {
         update(&mut model, TimeMsg::StepForward);
     }
-    let dropped = model.scene().stage.flights[0].id;
-    let before = model.scene().in_flight;
+    let dropped = model.depiction().stage.flights[0].id;
+    let before = model.depiction().in_flight;
     for msg in [
         Msg::Message(dropped, MessageMsg::Drop),
         Msg::Cluster(ClusterMsg::Crash(0)),
@@ -66,11 +66,11 @@ fn a_run_that_was_stopped_in_the_middle_goes_on_when_its_reader_says_so() {
         assert!(!model.is_moving());
     }
     update(&mut model, ViewMsg::SelectMessage(Some(dropped)));
-    let scene = model.scene();
-    let message = scene.message.as_ref().expect("it is known still");
+    let depiction = model.depiction();
+    let message = depiction.message.as_ref().expect("it is known still");
     assert_eq!(message.end, MessageEnd::Lost(Loss::Dropped));
     assert!(!message.in_hand);
-    assert!(scene.in_flight < before + 1, "Bob's put is one more");
+    assert!(depiction.in_flight < before + 1, "Bob's put is one more");
     assert_eq!(update(&mut model, Msg::Message(dropped, MessageMsg::Deliver)), []);
     update(&mut model, TimeMsg::Play);
     assert!(model.is_moving());
@@ -86,7 +86,7 @@ fn a_join_tells_how_far_it_is() {
     }
     update(&mut model, ClusterMsg::AddNode);
     let mut told = Vec::new();
-    while let MemberStatus::Joining { moved, of } = model.scene().stage.nodes[6].member_status {
+    while let MemberStatus::Joining { moved, of } = model.depiction().stage.nodes[6].member_status {
         assert!(moved <= of);
         told.push((moved, of));
         update(&mut model, TimeMsg::StepForward);

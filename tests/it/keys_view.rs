@@ -1,10 +1,10 @@
 //! The Keys view shows what the nodes store, and a preview shows what doing it for real gives.
 
 use crate::app::{BranchMsg, ClusterMsg, FileMsg, Model, Request, TimeMsg, ViewMsg, update};
+use crate::depiction::{CardTone, Copies, Drawing, KeysChoice, StageView};
 use crate::dynamo::ids::NodeId;
-use crate::projection::{Selection, View, scene};
+use crate::projection::{Selection, View, depiction};
 use crate::scenario;
-use crate::scene::{CardTone, Copies, Drawing, KeysChoice, StageView};
 use crate::sim::history::History;
 use crate::tests::it::stage_boxes::{STAGES, faults};
 use proptest::prelude::*;
@@ -26,7 +26,7 @@ fn played(text: &str) -> History {
 
 fn drawing(history: &History, keys: KeysChoice) -> Rc<Drawing> {
     let selection = Selection { view: StageView::Keys, keys, ..Selection::default() };
-    scene(&View { history, time: history.world().now(), selection: &selection }).stage.drawing
+    depiction(&View { history, time: history.world().now(), selection: &selection }).stage.drawing
 }
 
 /// Returns the nodes that store each key, read from their disks. Unless `copies` is `All`, only a key's first replica
@@ -126,7 +126,7 @@ fn filled(carts: u16) -> Model {
 }
 
 fn shown(model: &Model) -> Rc<Drawing> {
-    model.scene().stage.drawing.clone()
+    model.depiction().stage.drawing.clone()
 }
 
 #[test]
@@ -223,12 +223,15 @@ fn wiping_every_replica_of_some_carts_is_reported_as_a_loss() {
     let mut model = filled(90);
     for (node, tone) in [(1, CardTone::Warning), (2, CardTone::Warning), (3, CardTone::Bad)] {
         update(&mut model, ClusterMsg::wipe(node));
-        assert_eq!(model.scene().headline.as_ref().map(|headline| headline.tone), Some(tone));
+        assert_eq!(model.depiction().headline.as_ref().map(|headline| headline.tone), Some(tone));
     }
-    let (gone, scene) = (90 - shown(&model).dots.len(), model.scene());
+    let (gone, depiction) = (90 - shown(&model).dots.len(), model.depiction());
     assert!(
         gone > 0
-            && scene.headline.as_ref().is_some_and(|it| it.text.contains(&format!("{gone} of 90")))
+            && depiction
+                .headline
+                .as_ref()
+                .is_some_and(|it| it.text.contains(&format!("{gone} of 90")))
     );
 }
 
@@ -254,7 +257,7 @@ fn a_selected_key_is_every_clients_key() {
     let key = shown(&model).dots[7].key.clone();
     update(&mut model, ViewMsg::SelectKey(key.clone()));
     assert!(model.drafts().iter().all(|draft| draft.key == key));
-    assert_eq!(model.scene().replicas.key, key);
+    assert_eq!(model.depiction().replicas.key, key);
 }
 
 #[test]
@@ -286,7 +289,7 @@ fn many_keys_have_room_at_every_size() {
             update(&mut model, ViewMsg::ChooseKeys(choice));
             assert_eq!(shown(&model).dots.len(), carts);
             assert_eq!(
-                faults(&model.scene().stage),
+                faults(&model.depiction().stage),
                 [""; 0],
                 "{carts} carts on {size:?}, {choice:?}"
             );

@@ -1,7 +1,7 @@
 //! A kill and a crash differ only in the messages that the node has sent, and the headline says when they do.
 
 use crate::Run;
-use crate::projection::{SceneCache, Selection, View};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::tests::snapshot;
 use crate::text::log;
 use serde_json::{Value, json};
@@ -25,9 +25,12 @@ fn the_headline_says_so_only_if_a_crash_lost_what_the_node_was_sending() {
         let script = json!([{"put": {"value": "tea", "via": "A"}}, {"at": at, step: ["A"]}]);
         let run = run("dynamo", &script);
         let (history, selection) = (run.history(), &Selection::default());
-        let scene =
-            SceneCache::default().scene(&View { history, time: history.world().now(), selection });
-        let text = scene.headline.expect("a headline").text;
+        let depiction = DepictionCache::default().depiction(&View {
+            history,
+            time: history.world().now(),
+            selection,
+        });
+        let text = depiction.headline.expect("a headline").text;
         assert_eq!(*text != plain, loses, "{step} at {at}");
         if loses {
             snapshot::sentence("headlines: a crash loses copies in flight", &text, &["A"]);

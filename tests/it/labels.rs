@@ -1,6 +1,6 @@
 //! Labels that are built from several parts.
 
-use crate::scene::{MemberStatus, NodeState};
+use crate::depiction::{MemberStatus, NodeState};
 use crate::tests::snapshot;
 use crate::text::page;
 

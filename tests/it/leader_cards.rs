@@ -1,16 +1,16 @@
 //! Clusters with leaders have a log. Their cards show no siblings, vector clocks, contexts or hints.
 
+use crate::depiction::{Depiction, FlightLabel, NodeStatus, Order, VersionClock};
 use crate::effort;
-use crate::projection::{SceneCache, Selection, View};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::scenario;
-use crate::scene::{FlightLabel, NodeStatus, Order, Scene, VersionClock};
 use crate::sim::history::Cursor;
 use crate::tests::scenarios::{files, files_of, read};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-fn check(scene: &Scene, place: &str, seen: &mut BTreeSet<&'static str>) {
-    let Scene { stage, versions, replicas, clients, .. } = scene;
+fn check(depiction: &Depiction, place: &str, seen: &mut BTreeSet<&'static str>) {
+    let Depiction { stage, versions, replicas, clients, .. } = depiction;
     for node in stage.nodes.iter() {
         assert!(node.holds.iter().all(|value| value.letter.is_none()), "{place}");
         assert!(node.hints_for.is_empty(), "{place}");
@@ -31,8 +31,8 @@ fn check(scene: &Scene, place: &str, seen: &mut BTreeSet<&'static str>) {
         held.map(|one| &one.clock).chain(versions.versions.iter().map(|one| &one.clock));
     assert!(clocks.all(|clock| *clock == VersionClock::default()), "{place}");
     assert!(clients.iter().all(|client| client.context.is_empty()), "{place}");
-    assert!(scene.node.as_ref().is_some_and(|node| node.has_log), "{place}");
-    assert_eq!(!stage.is_ring, scene.quorum.is_n_fixed, "{place}");
+    assert!(depiction.node.as_ref().is_some_and(|node| node.has_log), "{place}");
+    assert_eq!(!stage.is_ring, depiction.quorum.is_n_fixed, "{place}");
 }
 
 #[test]
@@ -47,12 +47,12 @@ fn no_step_of_any_file_shows_another_systems_marks() {
         let key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
         let selection =
             Selection { key: key.unwrap_or_default(), node: Some(0), ..Selection::default() };
-        let mut cache = SceneCache::default();
+        let mut cache = DepictionCache::default();
         for step in 0..=history.edge().0 {
             history.seek(Cursor(step));
             let view =
                 View { history: &history, time: history.world().now(), selection: &selection };
-            check(&cache.scene(&view), &format!("{}, step {step}", path.display()), &mut seen);
+            check(&cache.depiction(&view), &format!("{}, step {step}", path.display()), &mut seen);
         }
     }
     assert!(effort::is_small() || seen == ["diverged", "log"].into(), "{seen:?}");

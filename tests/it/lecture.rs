@@ -2,9 +2,9 @@
 
 use crate::app::examples::LECTURE;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::depiction::CardTone::{self, Bad, Idle, Warning};
 use crate::effort;
 use crate::scenario;
-use crate::scene::CardTone::{self, Bad, Idle, Warning};
 use crate::tests::it::stage_boxes::faults;
 
 /// The expected tone of the headline after each cue, for each scene of the lecture.
@@ -64,14 +64,14 @@ fn each_cue_ends_on_its_point_whether_it_is_played_stepped_or_skipped() {
                     }
                 }
                 assert!(!model.is_moving(), "scene {number}");
-                let scene = model.scene();
+                let depiction = model.depiction();
                 assert_eq!(
-                    scene.headline.as_ref().map(|one| one.tone),
+                    depiction.headline.as_ref().map(|one| one.tone),
                     Some(*tone),
                     "scene {number}: {:?}",
-                    scene.headline
+                    depiction.headline
                 );
-                assert_eq!(faults(&scene.stage), [""; 0]);
+                assert_eq!(faults(&depiction.stage), [""; 0]);
             }
             assert!(model.run().cues().lecture().expect("a scene").is_over);
             (model.position().now, model.saved_run(), model.drafts().to_vec())
@@ -104,12 +104,12 @@ fn a_problem_stays_in_the_headline_until_somebody_acts() {
     let mut model = Model::new();
     open(&mut model, 1);
     update(&mut model, TimeMsg::JumpToEnd);
-    let stale = model.scene().headline.clone().expect("a headline");
+    let stale = model.depiction().headline.clone().expect("a headline");
     update(&mut model, TimeMsg::JumpToEnd);
-    assert_ne!(model.scene().account.last().expect("a line").text, stale.text);
-    assert_eq!(model.scene().headline, Some(stale));
+    assert_ne!(model.depiction().account.last().expect("a line").text, stale.text);
+    assert_eq!(model.depiction().headline, Some(stale));
     update(&mut model, Msg::Client(1, ClientMsg::Get));
-    assert_eq!(model.scene().headline.as_ref().map(|one| one.tone), Some(Idle));
+    assert_eq!(model.depiction().headline.as_ref().map(|one| one.tone), Some(Idle));
 }
 
 #[test]

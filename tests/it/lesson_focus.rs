@@ -1,8 +1,8 @@
 //! Every lesson step has a single visual focus.
 
 use crate::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::depiction::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal, StageView};
 use crate::effort;
-use crate::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal, StageView};
 use crate::tests::it::app_lessons::onward;
 use crate::tests::it::stage_boxes::{stages, texts};
 use crate::tests::scenarios::{files_of, read};
@@ -73,7 +73,7 @@ fn opened(name: &str, step: u32) -> Model {
 #[test]
 fn a_question_shows_its_setup_once_however_the_learner_gets_there() {
     let linked = opened("quorum", 2);
-    assert_eq!(linked.scene().stage.nodes[2].state, NodeState::Down);
+    assert_eq!(linked.depiction().stage.nodes[2].state, NodeState::Down);
     let mut walked = opened("quorum", 1);
     while walked.lesson().expect("a lesson").card.step == 1 {
         update(&mut walked, LessonMsg::Onward);
@@ -89,7 +89,7 @@ fn jumping_to_the_end_stops_where_the_explanation_is_true() {
     update(&mut model, LessonMsg::Choose(0));
     update(&mut model, LessonMsg::Onward);
     update(&mut model, TimeMsg::JumpToEnd);
-    let status = &model.scene().stage.nodes[2].status;
+    let status = &model.depiction().stage.nodes[2].status;
     assert!(matches!(status, Some(NodeStatus::Lacks { is_coming: true, .. })), "{status:?}");
 }
 
@@ -99,22 +99,22 @@ fn a_request_plays_after_a_step_that_stopped_with_messages_in_flight() {
     update(&mut model, LessonMsg::Choose(0));
     update(&mut model, LessonMsg::Onward);
     update(&mut model, TimeMsg::JumpToEnd);
-    assert!(!model.is_moving() && model.scene().in_flight > 0);
+    assert!(!model.is_moving() && model.depiction().in_flight > 0);
     update(&mut model, Msg::Client(1, ClientMsg::Get));
     assert!(model.is_moving());
 }
 
 #[test]
 fn the_request_card_marks_the_answer_that_the_quorum_did_not_wait_for() {
-    let scene = opened("quorum", 2).scene();
-    let replicas = &scene.request.as_ref().expect("a put").coordinations[0].replicas;
+    let depiction = opened("quorum", 2).depiction();
+    let replicas = &depiction.request.as_ref().expect("a put").coordinations[0].replicas;
     assert_eq!(replicas.iter().map(|one| one.is_late).collect::<Vec<_>>(), [false, false, true]);
 }
 
 #[test]
 fn a_sibling_keeps_its_letter_when_the_other_one_is_replaced() {
     let letters = |step| {
-        let versions = opened("vector-clocks", step).scene().versions.versions.clone();
+        let versions = opened("vector-clocks", step).depiction().versions.versions.clone();
         let mut letters: Vec<_> =
             versions.into_iter().filter_map(|one| Some((one.letter?, one.author))).collect();
         letters.sort();
@@ -131,7 +131,7 @@ fn a_node_that_was_away_for_days_says_how_many() {
         update(&mut model, ViewMsg::FitStage(size, needs));
         update(&mut model, ViewMsg::Enlarge(is_large));
         let has_days = |model: &Model| {
-            texts(&model.scene().stage.nodes[2].marks).any(|it| it.text.contains("11"))
+            texts(&model.depiction().stage.nodes[2].marks).any(|it| it.text.contains("11"))
         };
         assert!(!has_days(&model), "{size:?}");
         update(&mut model, LessonMsg::Choose(0));

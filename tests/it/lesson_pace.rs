@@ -1,8 +1,8 @@
 //! Lessons skip idle time within two seconds, and the page says how much they skipped.
 
 use crate::app::{LessonMsg, Model, TimeMsg, update};
+use crate::depiction::{LessonPart, StageView};
 use crate::effort;
-use crate::scene::{LessonPart, StageView};
 use crate::tests::it::app_lessons::{card, open};
 use crate::tests::scenarios::files_of;
 
@@ -42,9 +42,9 @@ fn watch(model: &mut Model) -> Seen {
     let mut idle = 0;
     let has_traffic = model.saved_run().contains("\"traffic\"");
     while model.is_moving() {
-        let before = model.scene();
+        let before = model.depiction();
         update(model, TimeMsg::Frame(FRAME_US));
-        let now = model.scene();
+        let now = model.depiction();
         seen.whole += FRAME_US;
         let shows_rounds = now.stage.view == StageView::Gossip;
         let dots_move = (has_traffic || shows_rounds) && before.stage != now.stage;

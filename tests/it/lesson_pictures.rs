@@ -4,11 +4,11 @@
 //! them come from the run. Colors use the page's design tokens, inherited through `<use>`.
 
 use crate::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
-use crate::scenario;
-use crate::scene::{
-    Area, FlightRole, Hue, Label, Mark, NodeColor, NodeGlyph, NodeState, Onward, Point, Scene,
+use crate::depiction::{
+    Area, Depiction, FlightRole, Hue, Label, Mark, NodeColor, NodeGlyph, NodeState, Onward, Point,
     Size, Stage, StageView, VersionGlyph, VersionsPanel, point_attr, px,
 };
+use crate::scenario;
 use crate::tests::it::app_lessons::{card, open};
 use crate::tests::it::stage_boxes::{cart_stack, is_disc};
 use crate::tests::scenarios::{files_of, read};
@@ -50,7 +50,7 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     {
         update(&mut model, ViewMsg::ShowView(StageView::Ring));
         // On a low stage, every cart stands beside its disc.
-        if recipe.stage.is_none() && model.scene().stage.key_dot().is_some() {
+        if recipe.stage.is_none() && model.depiction().stage.key_dot().is_some() {
             model.resize_stage(Size { width, height: 3_400 });
         }
     }
@@ -59,7 +59,7 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
         update(&mut model, LessonMsg::Onward);
         while model.is_moving() {
             update(&mut model, TimeMsg::Frame(50_000));
-            for flight in model.scene().stage.flights.iter() {
+            for flight in model.depiction().stage.flights.iter() {
                 let (from, to) = (flight.from.to_string(), flight.to.to_string());
                 if flight.role != FlightRole::Reply
                     && !requests.contains(&(to.clone(), from.clone()))
@@ -390,8 +390,8 @@ impl Recipes {
     }
 
     /// Returns a part's bounding box in local coordinates, and its SVG markup.
-    fn part(&self, name: &str, scene: &Scene) -> (Area, String) {
-        let stage = &scene.stage;
+    fn part(&self, name: &str, depiction: &Depiction) -> (Area, String) {
+        let stage = &depiction.stage;
         if let Some(node) = stage.nodes.iter().find(|node| *node.name == *name) {
             if is_disc(&node.marks) {
                 return (around_cart_stack(node), self.card("", &node.marks));
@@ -411,7 +411,7 @@ impl Recipes {
             ("trees", _) => self.trees(stage),
             ("history", _) => self.history(stage),
             ("gossip", _) => self.gossip(stage),
-            ("versions", _) => self.versions(&scene.versions),
+            ("versions", _) => self.versions(&depiction.versions),
             _ => panic!("nothing on the stage is called {name}"),
         }
     }
@@ -425,7 +425,7 @@ impl Recipes {
         for (name, place) in &recipe.parts {
             let [x, y, width] = place.map(|pixels| pixels * 10);
             let (own, drawing) =
-                if name == "visits" { visits(&model) } else { self.part(name, &model.scene()) };
+                if name == "visits" { visits(&model) } else { self.part(name, &model.depiction()) };
             let area = Area::around(Point { x, y }, width, own.height * width / own.width);
             assert!(
                 placed.values().all(|other| !other.meets(area)),

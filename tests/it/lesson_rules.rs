@@ -5,8 +5,10 @@ use crate::app::{
     ClientMsg, ClusterMsg, LessonMsg, MergeChoice, Model, Msg, Panel, Request, Tab, TimeMsg,
     ViewMsg, update,
 };
+use crate::depiction::{
+    Activity, AnswerForm, LessonList, LessonPart, LessonProgress, LessonReview,
+};
 use crate::effort;
-use crate::scene::{Activity, AnswerForm, LessonList, LessonPart, LessonProgress, LessonReview};
 use crate::tests::it::app_lessons::{card, onward, open, puzzle};
 use crate::tests::scenarios::files_of;
 
@@ -19,7 +21,7 @@ fn elsewhere() -> Vec<Vec<ViewMsg>> {
 }
 
 fn is_on_clients(model: &Model) -> bool {
-    model.run().panel() == Panel::Home && model.scene().node.is_none()
+    model.run().panel() == Panel::Home && model.depiction().node.is_none()
 }
 
 #[test]
@@ -66,7 +68,7 @@ fn watch_puzzle(model: &mut Model) {
 
 /// Advances time until the client has its answer.
 fn until_answered(model: &mut Model, client: usize) {
-    while matches!(model.scene().clients[client].activity, Activity::Waiting(_))
+    while matches!(model.depiction().clients[client].activity, Activity::Waiting(_))
         && model.is_moving()
     {
         update(model, TimeMsg::Frame(20_000));

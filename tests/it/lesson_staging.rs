@@ -3,8 +3,8 @@
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, MoveWord, Msg, Offer, Tab, ViewMsg, update,
 };
+use crate::depiction::{LessonPart, NodeState, StageView};
 use crate::lesson;
-use crate::scene::{LessonPart, NodeState, StageView};
 use crate::tests::it::app_lessons::{card, onward, open, puzzle, watch};
 use crate::tests::scenarios::{files_of, read};
 use serde_json::{Value, json};
@@ -31,15 +31,19 @@ fn opened(file: &Value) -> Model {
 /// to the part, steps back to it, or follows a link.
 fn views(file: &Value) -> Vec<StageView> {
     let mut model = opened(file);
-    let mut views = vec![model.scene().stage.view];
+    let mut views = vec![model.depiction().stage.view];
     while !matches!(card(&model).part, LessonPart::Puzzles(_)) {
         onward(&mut model);
-        views.push(model.scene().stage.view);
+        views.push(model.depiction().stage.view);
     }
     for (at, view) in views.iter().enumerate().rev() {
         let mut linked = Model::new();
         open(&mut linked, &format!("step={}&run={file}", at + 1));
-        assert_eq!([model.scene().stage.view, linked.scene().stage.view], [*view; 2], "{at}");
+        assert_eq!(
+            [model.depiction().stage.view, linked.depiction().stage.view],
+            [*view; 2],
+            "{at}"
+        );
         update(&mut model, LessonMsg::Back);
     }
     views
@@ -102,7 +106,7 @@ fn a_task_offers_and_accepts_only_its_moves() {
     assert_eq!(offered(&model), [true, false, false]);
     update(&mut model, ClusterMsg::Crash(0));
     update(&mut model, ClusterMsg::restart(1));
-    assert!(model.scene().stage.nodes.iter().all(|node| node.state == NodeState::Up));
+    assert!(model.depiction().stage.nodes.iter().all(|node| node.state == NodeState::Up));
     assert_eq!(model.notices().len(), 1);
     watch(&mut model);
     onward(&mut model);
@@ -162,15 +166,15 @@ fn a_built_in_lesson_shows_a_term_only_after_using_it() {
 fn the_stage_does_not_answer_a_question_about_two_clocks() {
     let mut model = Model::new();
     open(&mut model, "lesson=vector-clocks&step=6");
-    let asked = model.scene().stage.drawing.clone();
+    let asked = model.depiction().stage.drawing.clone();
     update(&mut model, LessonMsg::Choose(0));
     onward(&mut model);
-    let answered = model.scene().stage.drawing.clone();
+    let answered = model.depiction().stage.drawing.clone();
     update(&mut model, LessonMsg::GoFreely);
     assert_ne!(asked, answered);
     assert_eq!(
         answered.description,
-        model.scene().stage.drawing.description,
+        model.depiction().stage.drawing.description,
         "the workbench hides nothing"
     );
 }

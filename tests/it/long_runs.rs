@@ -2,13 +2,13 @@
 //! nothing else changes as a result.
 
 use crate::app::{ClientMsg, FileMsg, Model, Msg, Request, TimeMsg, update};
+use crate::depiction::{RequestKind, RequestOutcome};
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::dynamo::node::Timer;
 use crate::dynamo::quorum::level::Needed;
 use crate::dynamo::value::Value;
-use crate::projection::{SceneCache, Selection, TimeWindow, View, scene, whole_log};
+use crate::projection::{DepictionCache, Selection, TimeWindow, View, depiction, whole_log};
 use crate::scenario::{self, Player, Scenario};
-use crate::scene::{RequestKind, RequestOutcome};
 use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
 use crate::sim::history::{Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -255,10 +255,10 @@ fn the_picture_beside_a_thinned_stretch_is_the_same_whenever_it_was_begun() {
     let scenario = parsed(CASSANDRA);
     let mut history = History::new(scenario.setup()).within(BYTES_FEW);
     let selection = Selection { key: Rc::from("k"), show_background: true, ..Selection::default() };
-    let mut cache = SceneCache::default();
+    let mut cache = DepictionCache::default();
     let mut look = |history: &History| {
         let view = View { history, time: history.world().now(), selection: &selection };
-        let (grown, anew) = (cache.scene(&view), scene(&view));
+        let (grown, anew) = (cache.depiction(&view), depiction(&view));
         assert_eq!(grown, anew, "at {}", history.world().now());
         anew
     };
@@ -277,7 +277,8 @@ fn the_picture_beside_a_thinned_stretch_is_the_same_whenever_it_was_begun() {
     assert_eq!(count_lines(&lines, &acknowledged), 6, "every write is reported");
     assert_eq!(count_lines(&lines, &log::restarted(&["*"])), 1, "{lines:#?}");
     let whole = Selection { window: TimeWindow::Whole, ..selection.clone() };
-    let whole = scene(&View { history: &history, time: history.world().now(), selection: &whole });
+    let whole =
+        depiction(&View { history: &history, time: history.world().now(), selection: &whole });
     assert_eq!(whole.timeline.lanes.iter().map(|lane| lane.outages.len()).sum::<usize>(), 1);
     // Inside a thinned stretch, messages in flight are still drawn and described.
     for number in 0..40 {
@@ -293,7 +294,7 @@ fn the_picture_beside_a_thinned_stretch_is_the_same_whenever_it_was_begun() {
             let selection = Selection { message: Some(flight.id.0), ..selection.clone() };
             let view =
                 View { history: &history, time: history.world().now(), selection: &selection };
-            assert!(scene(&view).message.is_some_and(|panel| panel.sent == flight.sent_at));
+            assert!(depiction(&view).message.is_some_and(|panel| panel.sent == flight.sent_at));
         }
     }
 }
@@ -349,11 +350,11 @@ fn a_long_run_is_opened_between_frames() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     update(&mut model, Msg::Time(TimeMsg::Pause));
-    let before = model.scene();
+    let before = model.depiction();
     update(&mut model, Msg::File(FileMsg::OpenText(text.clone())));
     assert!(model.run().is_opening() && model.is_moving(), "it is too long for one go");
     assert!(model.notices().last().is_some_and(|notice| &*notice.text == log::opening()));
-    assert_eq!(model.scene().account, before.account, "the run on screen stays meanwhile");
+    assert_eq!(model.depiction().account, before.account, "the run on screen stays meanwhile");
     let mut frames = 0;
     while model.run().is_opening() {
         update(&mut model, Msg::Time(TimeMsg::Frame(16_000)));

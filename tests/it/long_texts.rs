@@ -1,10 +1,10 @@
 //! Draws and exports every view with long, similar names and values. No two different things may read alike.
 
+use crate::depiction::{Mark, Size, Stage, StageView};
 use crate::effort;
 use crate::export::{Content, Element, FORMATS, Look};
-use crate::projection::{SceneCache, Selection, View};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::scenario;
-use crate::scene::{Mark, Size, Stage, StageView};
 use clap::ValueEnum;
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
@@ -172,9 +172,12 @@ fn every_view_ends_and_no_two_things_read_alike() {
             let mut found = case.faults_of_export(&View { history, time, selection: &selection });
             for (width, height) in [(3_900, 4_600), (10_400, 5_600)] {
                 selection.stage = Size { width, height };
-                let scene =
-                    SceneCache::default().scene(&View { history, time, selection: &selection });
-                found.extend(case.faults(&scene.stage, &mut owners));
+                let depiction = DepictionCache::default().depiction(&View {
+                    history,
+                    time,
+                    selection: &selection,
+                });
+                found.extend(case.faults(&depiction.stage, &mut owners));
             }
             found.dedup();
             faults.extend(found.iter().map(|it| format!("seed {seed}, {view:?}: {it}")));

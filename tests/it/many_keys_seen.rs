@@ -1,8 +1,8 @@
 //! The page stays calm with many keys: a short log, counts on the cards, and a transfer that ends soon.
 
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::depiction::FlightRole;
 use crate::scenario;
-use crate::scene::FlightRole;
 use crate::tests::it::playing::opened;
 use crate::text::log;
 
@@ -13,7 +13,7 @@ fn filled(carts: u16) -> Model {
 }
 
 fn counts(model: &Model) -> Vec<usize> {
-    let nodes = model.scene().stage.nodes.clone();
+    let nodes = model.depiction().stage.nodes.clone();
     nodes.iter().filter_map(|node| Some(node.key_count?.keys)).collect()
 }
 
@@ -32,7 +32,7 @@ fn beats(model: &mut Model, beat: fn() -> TimeMsg) -> usize {
 #[test]
 fn a_fill_is_one_line_and_can_be_undone() {
     let mut model = filled(300);
-    assert_eq!(model.scene().account.len(), 1);
+    assert_eq!(model.depiction().account.len(), 1);
     assert_eq!(counts(&model).iter().sum::<usize>(), 900);
     update(&mut model, ClusterMsg::Fill(1_000));
     assert_eq!(counts(&model).iter().sum::<usize>(), 3_000);
@@ -55,7 +55,7 @@ fn a_read_before_the_fill_and_one_after_it_are_both_right() {
         update(&mut model, TimeMsg::JumpToEnd);
         assert_eq!(model.verdicts(), []);
     }
-    assert_eq!(model.drafts()[0].items, model.scene().replicas.rows[0].siblings[0].items);
+    assert_eq!(model.drafts()[0].items, model.depiction().replicas.rows[0].siblings[0].items);
 }
 
 #[test]
@@ -91,10 +91,10 @@ fn moving_or_repairing_many_carts_takes_seconds_and_a_few_lines() {
         let mut model = begun();
         let seconds = beats(&mut model, || TimeMsg::Frame(50_000)) / 20;
         let ticks = beats(&mut begun(), || TimeMsg::Tick);
-        let scene = model.scene();
+        let depiction = model.depiction();
         assert!((5..=25).contains(&seconds), "{carts} carts, {change:?}: {seconds} s");
         assert!(ticks <= 30, "{carts} carts, {change:?}: {ticks} beats");
-        assert!(scene.account.len() <= 15, "{:#?}", scene.account);
+        assert!(depiction.account.len() <= 15, "{:#?}", depiction.account);
     }
 }
 
@@ -104,12 +104,13 @@ fn transfers_of_other_keys_show_their_names() {
     update(&mut model, TimeMsg::JumpToEnd);
     update(&mut model, ViewMsg::SelectNode(Some(0)));
     update(&mut model, ClusterMsg::AddNode);
-    let scene = model.scene();
-    let transfers = scene.stage.flights.iter().filter(|flight| flight.role == FlightRole::Repair);
+    let depiction = model.depiction();
+    let transfers =
+        depiction.stage.flights.iter().filter(|flight| flight.role == FlightRole::Repair);
     let named =
         transfers.filter(|it| it.cargo.as_ref().is_some_and(|key| key.starts_with("cart:")));
     assert!(named.count() >= 3);
-    let panel = scene.node.as_ref().expect("a panel");
+    let panel = depiction.node.as_ref().expect("a panel");
     assert_eq!(panel.key_count.map(|count| count.keys), Some(panel.keys.len()));
 }
 
@@ -118,7 +119,7 @@ fn a_join_of_many_keys_is_logged_as_complete() {
     let last_line = |mut model: Model| {
         update(&mut model, ClusterMsg::AddNode);
         update(&mut model, TimeMsg::JumpToEnd);
-        model.scene().account.last().map(|line| line.text.to_string())
+        model.depiction().account.last().map(|line| line.text.to_string())
     };
     assert_eq!(last_line(filled(300)), Some(log::has_joined(&["G"])));
 }

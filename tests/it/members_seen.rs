@@ -1,12 +1,12 @@
 //! How membership changes appear in the ring and in each node's status.
 
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::scene::{FlightShape, MemberStatus, Scene};
+use crate::depiction::{Depiction, FlightShape, MemberStatus};
 use crate::tests::it::clusters;
 use crate::tests::it::playing::{opened, play, walk_both_ways};
 
-fn standings(scene: &Scene) -> Vec<MemberStatus> {
-    scene.stage.nodes.iter().map(|node| node.member_status).collect()
+fn standings(depiction: &Depiction) -> Vec<MemberStatus> {
+    depiction.stage.nodes.iter().map(|node| node.member_status).collect()
 }
 
 #[test]
@@ -14,20 +14,20 @@ fn joining_nodes_gain_arcs_and_leaving_nodes_lose_them() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     play(&mut model);
-    let before = model.scene();
+    let before = model.depiction();
     update(&mut model, ClusterMsg::AddNode);
-    assert!(matches!(standings(&model.scene())[6], MemberStatus::Joining { .. }));
+    assert!(matches!(standings(&model.depiction())[6], MemberStatus::Joining { .. }));
     play(&mut model);
-    let joined = model.scene();
+    let joined = model.depiction();
     assert_eq!(standings(&joined), [MemberStatus::Member; 7]);
     assert_eq!(joined.stage.token_owners().len(), 7);
     assert_ne!(before.stage.drawing, joined.stage.drawing);
     assert_eq!(&*joined.stage.nodes[6].name, "G");
 
     update(&mut model, ClusterMsg::Leave(2));
-    assert!(matches!(standings(&model.scene())[2], MemberStatus::Leaving { .. }));
+    assert!(matches!(standings(&model.depiction())[2], MemberStatus::Leaving { .. }));
     play(&mut model);
-    let left = model.scene();
+    let left = model.depiction();
     assert_eq!(standings(&left)[2], MemberStatus::Left);
     assert!(!left.stage.token_owners().contains(&2));
     walk_both_ways(&mut model);
@@ -40,13 +40,13 @@ fn branches_on_which_different_nodes_leave_have_each_their_own_band() {
     play(&mut model);
     update(&mut model, ClusterMsg::Leave(1));
     play(&mut model);
-    let first = model.scene().stage.drawing.clone();
+    let first = model.depiction().stage.drawing.clone();
     update(&mut model, TimeMsg::JumpToStart);
     update(&mut model, ClusterMsg::Leave(2));
     play(&mut model);
-    assert_ne!(first, model.scene().stage.drawing);
+    assert_ne!(first, model.depiction().stage.drawing);
     update(&mut model, BranchMsg::Switch(0));
-    assert_eq!(first, model.scene().stage.drawing);
+    assert_eq!(first, model.depiction().stage.drawing);
 }
 
 #[test]
@@ -70,18 +70,18 @@ fn gossip_is_shown_only_with_all_messages() {
     assert!(model.notices().is_empty(), "{:?}", model.notices());
     update(&mut model, TimeMsg::JumpToEnd);
     update(&mut model, ViewMsg::SelectNode(Some(0)));
-    let quiet = model.scene();
+    let quiet = model.depiction();
     update(&mut model, ViewMsg::ShowBackground(true));
-    let all = model.scene();
+    let all = model.depiction();
     let node = quiet.node.as_ref().expect("a node is selected");
-    let bars = |scene: &Scene| scene.timeline.overview.bars.len();
+    let bars = |depiction: &Depiction| depiction.timeline.overview.bars.len();
     assert!(bars(&all) > bars(&quiet));
     assert!(!node.phis.is_empty());
     assert!(node.ring > 0);
     update(&mut model, ViewMsg::ShowBackground(false));
     update(&mut model, TimeMsg::Play);
     play(&mut model);
-    let settled = model.scene();
+    let settled = model.depiction();
     assert_eq!(standings(&settled), vec![MemberStatus::Member; settled.stage.nodes.len()]);
     assert!(settled.stage.flights.is_empty());
     walk_both_ways(&mut model);
@@ -99,14 +99,19 @@ const JOIN: &str = r#"{
 fn messages_that_begin_in_one_place_unfold_as_their_ways_part() {
     let mut model = opened(JOIN);
     update(&mut model, TimeMsg::JumpToStart);
-    while model.scene().stage.flights.len() < 5 {
+    while model.depiction().stage.flights.len() < 5 {
         update(&mut model, TimeMsg::StepForward);
     }
     let mut folded = Vec::new();
-    while model.scene().stage.flights.len() == 5 {
-        let scene = model.scene();
+    while model.depiction().stage.flights.len() == 5 {
+        let depiction = model.depiction();
         folded.push(
-            scene.stage.flights.iter().filter(|flight| flight.shape != FlightShape::Pill).count(),
+            depiction
+                .stage
+                .flights
+                .iter()
+                .filter(|flight| flight.shape != FlightShape::Pill)
+                .count(),
         );
         update(&mut model, TimeMsg::Play);
         update(&mut model, TimeMsg::Frame(16_667));

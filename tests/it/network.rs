@@ -1,8 +1,8 @@
 //! The network panel: presets, latency, loss and invalid input.
 
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, LinkDraft, Model, Msg, TimeMsg, update};
+use crate::depiction::{Chance, End, LinkChange, NetworkPanel, Route};
 use crate::scenario;
-use crate::scene::{Chance, End, LinkChange, NetworkPanel, Route};
 use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Probability;
@@ -11,7 +11,7 @@ use crate::text::log;
 use crate::time::SimDuration;
 
 fn panel(model: &Model) -> NetworkPanel {
-    NetworkPanel::clone(&model.scene().network)
+    NetworkPanel::clone(&model.depiction().network)
 }
 
 fn type_latency(model: &mut Model, place: usize, text: &str) {
@@ -36,7 +36,7 @@ fn plays_again(model: &Model) {
     update(&mut opened, FileMsg::OpenText(format!("run={}", model.saved_run())));
     update(&mut opened, TimeMsg::JumpToEnd);
     let lines = |model: &Model| -> Vec<String> {
-        model.scene().account.iter().map(|line| line.text.to_string()).collect()
+        model.depiction().account.iter().map(|line| line.text.to_string()).collect()
     };
     assert_eq!(lines(&opened), lines(model));
 }
@@ -150,7 +150,7 @@ fn change_link(model: &mut Model, change: LinkChange, text: &str) {
 }
 
 fn links(model: &Model) -> Vec<String> {
-    let row = |row: &crate::scene::LinkRow| {
+    let row = |row: &crate::depiction::LinkRow| {
         format!("{} {}: {}", row.from.name, row.to.name, row.effects.join("; "))
     };
     panel(model).links.iter().map(row).collect()

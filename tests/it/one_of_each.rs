@@ -1,8 +1,8 @@
 //! Different parts of the program agree on what a merge writes and on whether replicas have converged.
 
 use crate::app::{ClientMsg, MergeChoice, Msg, TimeMsg, update};
+use crate::depiction::Agreement;
 use crate::scenario;
-use crate::scene::Agreement;
 use crate::tests::it::playing::{opened, play};
 
 #[test]
@@ -16,11 +16,11 @@ fn a_merge_of_texts_leaves_the_panel_with_what_it_wrote() {
     );
     update(&mut model, TimeMsg::JumpToEnd);
     let siblings: Vec<usize> =
-        model.scene().replicas.rows.iter().map(|row| row.siblings.len()).collect();
+        model.depiction().replicas.rows.iter().map(|row| row.siblings.len()).collect();
     assert_eq!(siblings, [2, 2, 2]);
     update(&mut model, Msg::Client(0, ClientMsg::Merge(MergeChoice::Union)));
     play(&mut model);
-    let written = model.scene().replicas.rows[0].siblings[0].items.clone();
+    let written = model.depiction().replicas.rows[0].siblings[0].items.clone();
     assert_eq!(written.iter().map(AsRef::as_ref).collect::<Vec<&str>>(), ["milk", "bread"]);
     assert_eq!(model.drafts()[0].items, written);
 }
@@ -33,7 +33,7 @@ fn replicas_that_are_all_down_agree_in_the_picture_as_in_a_script() {
     assert!(scenario::play(&scenario::parse(text).expect("a scenario")).held());
     let mut model = opened(text);
     update(&mut model, TimeMsg::JumpToEnd);
-    assert_eq!(model.scene().replicas.agreement, Agreement::Converged);
+    assert_eq!(model.depiction().replicas.agreement, Agreement::Converged);
 }
 
 /// Checks that two copies with the same dot and value count as different if one has a larger clock. The report's verdict

@@ -21,18 +21,19 @@ fn typed(text: &str) -> Model {
 }
 
 fn replicas(model: &Model) -> Vec<String> {
-    model.scene().replicas.rows.iter().map(|row| row.name.to_string()).collect()
+    model.depiction().replicas.rows.iter().map(|row| row.name.to_string()).collect()
 }
 
 fn ranges(model: &mut Model, node: u16) -> Vec<String> {
     update(model, ViewMsg::SelectNode(Some(node)));
-    model.scene().node.as_ref().expect("a panel").ranges.clone()
+    model.depiction().node.as_ref().expect("a panel").ranges.clone()
 }
 
 /// Plays the run to its end, and asserts that the headline contains every string in `parts`.
 fn ends_with_headline(model: &mut Model, parts: &[&str]) {
     update(model, TimeMsg::JumpToEnd);
-    let headline = model.scene().headline.as_ref().expect("a headline").text.replace('\u{a0}', " ");
+    let headline =
+        model.depiction().headline.as_ref().expect("a headline").text.replace('\u{a0}', " ");
     assert!(parts.iter().all(|part| headline.contains(part)), "{headline}");
 }
 
@@ -45,7 +46,7 @@ fn a_node_owns_the_key_on_its_token() {
         assert_eq!(replicas(&model), ["n2", "n3"], "{preset}");
         assert_eq!(ranges(&mut model, 1), ["(−6, −5]", "(4, 7]"]);
         assert!(ranges(&mut model, 0)[0].starts_with("(7, −6] "));
-        assert_eq!((model.scene().quorum.r, model.scene().quorum.w), (2, 2));
+        assert_eq!((model.depiction().quorum.r, model.depiction().quorum.w), (2, 2));
     }
 }
 
@@ -86,7 +87,7 @@ fn a_link_reopens_the_ring_with_its_key() {
     };
     let mut other = Model::new();
     update(&mut other, FileMsg::OpenText(link.clone()));
-    assert_eq!((other.page_view(), &*other.scene().replicas.key), (PageView::Ring, "row"));
+    assert_eq!((other.page_view(), &*other.depiction().replicas.key), (PageView::Ring, "row"));
     assert_eq!(replicas(&other), ["n2", "n3"]);
     assert_eq!(other.own_ring().text, FIRST.replace('−', "-"));
 }

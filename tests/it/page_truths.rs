@@ -4,10 +4,10 @@ use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, Model, Msg, PartitionDraft, TimeMsg, Tone, update,
 };
 use crate::check::judge;
+use crate::depiction::{Agreement, End, Importance, MemberStatus, NodeState};
 use crate::dynamo::policy::{Placement, Policy};
 use crate::dynamo::quorum::plan::Replica;
 use crate::scenario;
-use crate::scene::{Agreement, End, Importance, MemberStatus, NodeState};
 use crate::tests::snapshot;
 use crate::time::SimDuration;
 
@@ -26,9 +26,9 @@ fn put(model: &mut Model, client: u16) {
 
 /// Returns the nodes that do and don't show a copy of the key.
 fn holders(model: &Model) -> (Vec<u16>, Vec<u16>) {
-    let nodes = model.scene().stage.nodes.clone();
+    let nodes = model.depiction().stage.nodes.clone();
     let (holds, lacks): (Vec<_>, Vec<_>) = nodes.iter().partition(|node| !node.holds.is_empty());
-    let ids = |nodes: Vec<&std::rc::Rc<crate::scene::NodeGlyph>>| {
+    let ids = |nodes: Vec<&std::rc::Rc<crate::depiction::NodeGlyph>>| {
         nodes.iter().map(|node| node.id).collect()
     };
     (ids(holds), ids(lacks))
@@ -40,13 +40,13 @@ fn single_messages_do_not_push_the_crash_out_of_the_log() {
     put(&mut model, 0);
     let (holders, _) = holders(&model);
     update(&mut model, ClusterMsg::Crash(holders[0]));
-    let crash = model.scene().account.last().expect("a line").event;
+    let crash = model.depiction().account.last().expect("a line").event;
     put(&mut model, 0);
     update(&mut model, TimeMsg::LetPass(SimDuration::from_s(600)));
     while model.is_moving() {
         update(&mut model, TimeMsg::Frame(100_000));
     }
-    let lines = model.scene().account.clone();
+    let lines = model.depiction().account.clone();
     assert!(lines.iter().any(|line| line.event == crash));
     assert!(lines.iter().all(|line| line.importance > Importance::Detail));
 }
@@ -62,9 +62,9 @@ fn replicas_are_behind_what_their_stand_ins_hold() {
             {"put": {"client": "Ann", "key": "cart:42", "value": ["milk", "jam"], "via": "C"}},
             {"advance": "1s"}]}"#,
     );
-    let scene = model.scene();
-    let behind: Vec<&str> = scene.replicas.behind.iter().map(AsRef::as_ref).collect();
-    assert_eq!((scene.replicas.agreement, behind), (Agreement::Diverged, vec!["A", "B"]));
+    let depiction = model.depiction();
+    let behind: Vec<&str> = depiction.replicas.behind.iter().map(AsRef::as_ref).collect();
+    assert_eq!((depiction.replicas.agreement, behind), (Agreement::Diverged, vec!["A", "B"]));
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn a_fault_that_changes_nothing_is_said_to_change_nothing() {
     update(&mut model, ClusterMsg::Crash(holders[0]));
     assert!(model.notices().is_empty());
     update(&mut model, ClusterMsg::Crash(others[0]));
-    let name = model.scene().stage.nodes[usize::from(others[0])].name.clone();
+    let name = model.depiction().stage.nodes[usize::from(others[0])].name.clone();
     let notice = model.notices().last().expect("a notice").clone();
     assert_eq!(notice.tone, Tone::Information);
     snapshot::sentence("notices: a kill that changes nothing", &notice.text, &[&name, "cart:42"]);
@@ -89,10 +89,10 @@ fn start_over_is_empty_after_a_reload_and_replay_is_not() {
     assert!(reloaded.run().can_replay());
     update(&mut reloaded, FileMsg::Replay);
     update(&mut reloaded, TimeMsg::JumpToEnd);
-    assert!(!reloaded.scene().account.is_empty());
+    assert!(!reloaded.depiction().account.is_empty());
     update(&mut reloaded, FileMsg::StartOver);
     update(&mut reloaded, TimeMsg::JumpToEnd);
-    assert!(reloaded.scene().account.is_empty() && !reloaded.run().can_replay());
+    assert!(reloaded.depiction().account.is_empty() && !reloaded.run().can_replay());
 }
 
 #[test]
@@ -128,13 +128,13 @@ fn another_system_starts_with_new_carts_and_its_own_ring() {
 fn the_partition_form_shows_the_current_groups() {
     let mut model = Model::new();
     let draft = PartitionDraft::default().with(End::Node(4), 2).with(End::Client(1), 2);
-    let msg = draft.sides(&model.scene().partition);
+    let msg = draft.sides(&model.depiction().partition);
     update(&mut model, msg);
-    let standing = PartitionDraft::standing(&model.scene().partition);
+    let standing = PartitionDraft::standing(&model.depiction().partition);
     let apart = |end: End| standing.group_of(end) != standing.group_of(End::Node(0));
     assert!(apart(End::Node(4)) && apart(End::Client(1)) && !apart(End::Client(0)));
     update(&mut model, FileMsg::StartOver);
-    let standing = PartitionDraft::standing(&model.scene().partition);
+    let standing = PartitionDraft::standing(&model.depiction().partition);
     assert_eq!(standing, PartitionDraft::default());
 }
 
@@ -153,9 +153,9 @@ fn acknowledged_carts_survive_any_promotion() {
         update(&mut model, TimeMsg::JumpToEnd);
         model
     };
-    let nodes = prepared().scene().stage.nodes.len();
-    assert_eq!(usize::from(prepared().scene().quorum.n), nodes);
-    let leader = prepared().scene().stage.nodes.iter().position(|node| node.role.leads);
+    let nodes = prepared().depiction().stage.nodes.len();
+    assert_eq!(usize::from(prepared().depiction().quorum.n), nodes);
+    let leader = prepared().depiction().stage.nodes.iter().position(|node| node.role.leads);
     let leader = u16::try_from(leader.expect("a leader")).expect("few nodes");
     for heir in (0..u16::try_from(nodes).expect("few nodes")).filter(|node| *node != leader) {
         let mut model = prepared();
@@ -171,7 +171,7 @@ fn acknowledged_carts_survive_any_promotion() {
             assert_eq!(lacks.count(), 0, "{heir} leads");
             assert!(judge::has_converged(world, key), "{heir} leads");
         }
-        let glyphs = model.scene().stage.nodes.clone();
+        let glyphs = model.depiction().stage.nodes.clone();
         let up = glyphs.iter().filter(|node| node.state == NodeState::Up);
         assert!(up.clone().all(|node| node.member_status == MemberStatus::Member));
         assert!(up.into_iter().all(|node| !node.holds.is_empty()), "{heir} leads");

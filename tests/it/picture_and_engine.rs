@@ -1,17 +1,17 @@
-//! The scene matches the engine at every step of every file: coordinators, quorum progress, contacted
+//! The depiction matches the engine at every step of every file: coordinators, quorum progress, contacted
 //! replicas, deadlines and messages.
 
+use crate::depiction::{
+    AskedPart, CoordinationPanel, Depiction, FlightStatus, HopEnd, LogLine, ReplicaAnswer,
+    ReplicaProgress, RequestKind, RequestOutcome, RequestPanel, Wait,
+};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{self, Message, Part};
 use crate::dynamo::node::{Coordination, Node, RequestInFlight};
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::put;
 use crate::effort;
-use crate::projection::{SceneCache, Selection, View};
-use crate::scene::{
-    AskedPart, CoordinationPanel, FlightStatus, HopEnd, LogLine, ReplicaAnswer, ReplicaProgress,
-    RequestKind, RequestOutcome, RequestPanel, Scene, Wait,
-};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::sim::flight::FlightId;
 use crate::sim::history::{Cursor, History};
 use crate::sim::job::JobStep;
@@ -27,7 +27,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 #[test]
-fn the_scene_matches_the_engine_at_every_step_of_every_file() {
+fn the_depiction_matches_the_engine_at_every_step_of_every_file() {
     let paths: Vec<PathBuf> = effort::sample(traced_files(), effort::small_or(120, 4), 0).collect();
     let differs = |path: &&PathBuf| std::panic::catch_unwind(|| compare_all(path)).is_err();
     let differing: Vec<&PathBuf> = paths.iter().filter(differs).collect();
@@ -35,7 +35,7 @@ fn the_scene_matches_the_engine_at_every_step_of_every_file() {
 }
 
 #[test]
-fn the_scene_matches_the_engine_when_clients_coordinate() {
+fn the_depiction_matches_the_engine_when_clients_coordinate() {
     compare_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("runs/textbook.json"));
 }
 
@@ -43,26 +43,26 @@ fn compare_all(path: &Path) {
     let text = std::fs::read_to_string(path).expect("a readable file");
     let mut history = scenario::play(&scenario::parse(&text).expect("a well-formed file")).history;
     let last = history.edge();
-    let (mut cache, mut selection) = (SceneCache::default(), Selection::default());
+    let (mut cache, mut selection) = (DepictionCache::default(), Selection::default());
     let (mut before, mut ledger) = (None, Ledger::default());
     for step in 0..=last.0 {
         history.seek(Cursor(step));
         let place = format!("{} at step {step}", path.display());
         selection.request = None;
-        let scene = picture(&mut cache, &history, &selection);
+        let depiction = picture(&mut cache, &history, &selection);
         let ops = live(history.world());
         ledger.catch_up(history.trace());
-        let shown = scene.request.as_ref().map(|request| OpId(request.op));
+        let shown = depiction.request.as_ref().map(|request| OpId(request.op));
         for op in ops.into_iter().chain(shown).collect::<BTreeSet<OpId>>() {
             selection.request = Some(op.0);
-            let scene = picture(&mut cache, &history, &selection);
-            let request = scene.request.as_ref().expect("it was asked");
+            let depiction = picture(&mut cache, &history, &selection);
+            let request = depiction.request.as_ref().expect("it was asked");
             compare_request(&history, &ledger, request, &place);
-            compare_gauges(&history, &scene, request, &place);
+            compare_gauges(&history, &depiction, request, &place);
         }
-        compare_messages(&history, &scene, &place);
+        compare_messages(&history, &depiction, &place);
         let happened = history.trace();
-        if let Some((before, length)) = before.replace((fates(&scene), happened.len())) {
+        if let Some((before, length)) = before.replace((fates(&depiction), happened.len())) {
             compare_fates(&before, &happened[length..], &place);
         }
     }
@@ -71,7 +71,7 @@ fn compare_all(path: &Path) {
 }
 
 /// Checks that the log has at most one warning of a possible duplicate for each restart of a request.
-fn compare_log(history: &History, scene: &Scene, path: &Path) {
+fn compare_log(history: &History, depiction: &Depiction, path: &Path) {
     let mut begun: BTreeMap<(OpId, bool), usize> = BTreeMap::new();
     let mut asked_again = 0;
     for event in history.trace() {
@@ -93,15 +93,15 @@ fn compare_log(history: &History, scene: &Scene, path: &Path) {
         [log::asks_again(ask, "*", "*"), same, other]
     });
     let templates: BTreeSet<&String> = templates.iter().flatten().collect();
-    let told: usize = templates.iter().map(|one| count_lines(&scene.account, one)).sum();
+    let told: usize = templates.iter().map(|one| count_lines(&depiction.account, one)).sum();
     assert!(told <= anew + asked_again, "{}: {told} of {anew} and {asked_again}", path.display());
     // A request that needs no answers shouldn't mention a quorum.
     let is_empty = |line: &&LogLine| line.text.contains("of 0 ");
-    assert_eq!(scene.account.iter().find(is_empty), None, "{}", path.display());
+    assert_eq!(depiction.account.iter().find(is_empty), None, "{}", path.display());
 }
 
-fn picture(cache: &mut SceneCache, history: &History, selection: &Selection) -> Scene {
-    cache.scene(&View { history, time: history.world().now(), selection })
+fn picture(cache: &mut DepictionCache, history: &History, selection: &Selection) -> Depiction {
+    cache.depiction(&View { history, time: history.world().now(), selection })
 }
 
 /// Returns the requests that are pending at a client or a node.
@@ -352,9 +352,9 @@ fn compare_path(history: &History, request: &RequestPanel, place: &str) {
     assert!(request.path.first().is_none_or(|way| way.from == request.client), "{place}");
 }
 
-fn compare_gauges(history: &History, scene: &Scene, request: &RequestPanel, place: &str) {
+fn compare_gauges(history: &History, depiction: &Depiction, request: &RequestPanel, place: &str) {
     let world = history.world();
-    for (host, glyph) in world.hosts().iter().zip(scene.stage.nodes.iter()) {
+    for (host, glyph) in world.hosts().iter().zip(depiction.stage.nodes.iter()) {
         let Some(gauge) = &glyph.gauge else { continue };
         let progress = (gauge.needed, gauge.filled);
         let shown = request.coordinations.iter().filter(|one| one.node == glyph.name);
@@ -383,24 +383,25 @@ fn queued(history: &History) -> BTreeSet<u64> {
 }
 
 /// Checks the displayed status of every in-flight, stalled, queued and held message.
-fn compare_messages(history: &History, scene: &Scene, place: &str) {
+fn compare_messages(history: &History, depiction: &Depiction, place: &str) {
     let world = history.world();
     let under_way = world.flights().chain(world.held()).chain(world.stalled());
     let told = under_way.filter(|flight| !flight.envelope.message.kind().is_background());
     let engine: BTreeSet<u64> = told.map(|flight| flight.id.0).chain(queued(history)).collect();
-    let flights = scene.stage.flights.iter().filter(|flight| flight.status != FlightStatus::Lost);
+    let flights =
+        depiction.stage.flights.iter().filter(|flight| flight.status != FlightStatus::Lost);
     assert_eq!(flights.map(|flight| flight.id).collect::<BTreeSet<u64>>(), engine, "{place}");
     let arriving = world.flights().chain(world.held()).filter(|flight| {
         !flight.envelope.message.kind().is_background() && world.loss_ahead(flight).is_none()
     });
-    assert_eq!(scene.in_flight, arriving.count(), "{place}");
+    assert_eq!(depiction.in_flight, arriving.count(), "{place}");
 }
 
-fn fates(scene: &Scene) -> BTreeMap<u64, FlightStatus> {
-    scene.stage.flights.iter().map(|flight| (flight.id, flight.status)).collect()
+fn fates(depiction: &Depiction) -> BTreeMap<u64, FlightStatus> {
+    depiction.stage.flights.iter().map(|flight| (flight.id, flight.status)).collect()
 }
 
-/// Checks that messages arrive or get lost as the scene predicted.
+/// Checks that messages arrive or get lost as the depiction predicted.
 fn compare_fates(before: &BTreeMap<u64, FlightStatus>, happened: &[TraceEvent], place: &str) {
     if happened.iter().any(|event| matches!(event.kind, TraceKind::Commanded(_))) {
         return;

@@ -1,12 +1,12 @@
 //! Racks and data centers in the page: choosing them, their picture, and one action on a whole place.
 
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, ShopMsg, ViewMsg, update};
+use crate::depiction::Place::{DataCenter, Rack};
+use crate::depiction::PlaceAction::{self, CutOff, Kill, Reconnect, Restart};
+use crate::depiction::{Area, NodeState, NodeStatus, Places, RequestOutcome, Route, StageAction};
 use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
 use crate::scenario;
-use crate::scene::Place::{DataCenter, Rack};
-use crate::scene::PlaceAction::{self, CutOff, Kill, Reconnect, Restart};
-use crate::scene::{Area, NodeState, NodeStatus, Places, RequestOutcome, Route, StageAction};
 use crate::sim::traffic::Traffic;
 use crate::tests::it::playing::{opened, play};
 use crate::tests::it::stage_boxes::{STAGES, faults, faults_of_run, stages};
@@ -20,8 +20,8 @@ fn with(places: Places) -> Model {
 }
 
 fn down(model: &Model) -> String {
-    let scene = model.scene();
-    scene
+    let depiction = model.depiction();
+    depiction
         .stage
         .nodes
         .iter()
@@ -32,7 +32,7 @@ fn down(model: &Model) -> String {
 
 /// Returns the actions that have a button, on the stage or beside it.
 fn offered(model: &Model) -> Vec<PlaceAction> {
-    let drawing = &model.scene().stage.drawing;
+    let drawing = &model.depiction().stage.drawing;
     let on_stage = drawing.buttons.iter().filter_map(|button| match button.action {
         StageAction::AtPlace(action) => Some(action),
         _ => None,
@@ -43,7 +43,7 @@ fn offered(model: &Model) -> Vec<PlaceAction> {
 fn put_succeeds(model: &mut Model, client: u16) -> bool {
     update(model, Msg::Client(client, ClientMsg::Put));
     play(model);
-    model.scene().request.as_ref().expect("a request").outcome == RequestOutcome::Ok
+    model.depiction().request.as_ref().expect("a request").outcome == RequestOutcome::Ok
 }
 
 #[test]
@@ -53,9 +53,9 @@ fn the_system_panel_switches_between_all_places() {
         [(Places::TwoRegions, 12, 6), (Places::ThreeRacks, 6, 3), (Places::OneDataCenter, 6, 3)];
     for (places, nodes, n) in cases.into_iter().chain(cases.into_iter().rev()) {
         update(&mut model, FileMsg::ChoosePlaces(places));
-        let (system, scene) = (model.system(), model.scene());
+        let (system, depiction) = (model.system(), model.depiction());
         assert_eq!((system.places, system.preset, system.changes), (Some(places), "cassandra", 0));
-        assert_eq!((scene.stage.nodes.len(), scene.quorum.n), (nodes, n));
+        assert_eq!((depiction.stage.nodes.len(), depiction.quorum.n), (nodes, n));
         assert!(put_succeeds(&mut model, 1), "{places:?}");
     }
 }
@@ -91,7 +91,7 @@ fn a_cut_link_stops_only_the_levels_that_cross_it() {
         assert_eq!([0, 1].map(|client| put_succeeds(&mut model, client)), [works; 2], "{level:?}");
         assert!(offered(&model).contains(&Reconnect(1)));
         update(&mut model, ClusterMsg::AtPlace(Reconnect(1)));
-        assert!(model.scene().stage.partition_tag.is_none());
+        assert!(model.depiction().stage.partition_tag.is_none());
     }
 }
 
@@ -109,8 +109,8 @@ fn default_time_outs_follow_a_typed_distance() {
 #[test]
 fn cards_are_grouped_by_place_and_every_action_is_offered_at_every_size() {
     let around = |model: &Model, names: &str| {
-        let scene = model.scene();
-        let cards = scene.stage.nodes.iter().filter(|node| names.contains(&*node.name));
+        let depiction = model.depiction();
+        let cards = depiction.stage.nodes.iter().filter(|node| names.contains(&*node.name));
         let join = |one: Area, other: Area| {
             let (left, top) = (one.left.min(other.left), one.top.min(other.top));
             let (right, bottom) =
@@ -131,7 +131,7 @@ fn cards_are_grouped_by_place_and_every_action_is_offered_at_every_size() {
             }
         }
         assert!(
-            model.scene().stage.nodes.iter().all(|node| node.replica.is_none()
+            model.depiction().stage.nodes.iter().all(|node| node.replica.is_none()
                 || crate::tests::it::stage_boxes::texts(&node.marks).any(|it| &*it.text == "milk")),
             "values show on {size:?}"
         );
@@ -161,7 +161,7 @@ fn two_regions_of_six_nodes_have_room_at_every_size() {
         for &(size, is_large, needs) in &sizes {
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
-            assert_eq!(faults(&model.scene().stage), [""; 0], "{act:?} on {size:?}");
+            assert_eq!(faults(&model.depiction().stage), [""; 0], "{act:?} on {size:?}");
         }
     }
 }
@@ -185,12 +185,12 @@ fn any_shape_of_places_has_room() {
         let cluster = json!({"preset": "cassandra", "data_centers": all});
         let mut model =
             opened(&json!({"version": 1, "cluster": cluster, "clients": clients}).to_string());
-        assert_eq!(model.scene().quorum.n, 2 * centers);
+        assert_eq!(model.depiction().quorum.n, 2 * centers);
         for &(size, is_large, needs) in STAGES.iter() {
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
             let shape = format!("{centers} x {racks} x {nodes} on {size:?}");
-            assert_eq!(faults(&model.scene().stage), [""; 0], "{shape}");
+            assert_eq!(faults(&model.depiction().stage), [""; 0], "{shape}");
             assert!(offered(&model).contains(&Kill(Rack(0))), "{shape}");
         }
     }
@@ -198,8 +198,8 @@ fn any_shape_of_places_has_room() {
 
 #[test]
 fn a_copy_that_a_relay_will_pass_on_counts_as_on_its_way() {
-    let scene = opened("example=regions&at=174000").scene();
-    let lacks = scene.stage.nodes.iter().filter_map(|node| match node.status {
+    let depiction = opened("example=regions&at=174000").depiction();
+    let lacks = depiction.stage.nodes.iter().filter_map(|node| match node.status {
         Some(NodeStatus::Lacks { is_coming, .. }) => Some(is_coming),
         _ => None,
     });

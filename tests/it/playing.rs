@@ -30,13 +30,13 @@ pub fn play(model: &mut Model) {
 
 /// Steps back to the start and forward again. Asserts that each step draws the same picture in both directions.
 pub fn walk_both_ways(model: &mut Model) {
-    let mut seen = vec![model.scene()];
+    let mut seen = vec![model.depiction()];
     while !model.position().at_start {
         update(model, TimeMsg::StepBack);
-        seen.push(model.scene());
+        seen.push(model.depiction());
     }
-    while let Some(scene) = seen.pop() {
-        assert_eq!(*scene, *model.scene());
+    while let Some(depiction) = seen.pop() {
+        assert_eq!(*depiction, *model.depiction());
         update(model, TimeMsg::StepForward);
     }
 }

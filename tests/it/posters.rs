@@ -26,7 +26,7 @@ fn each_link_of_a_poster_opens_its_question_and_its_picture() {
                 assert_eq!(poster[field], view, "{link}");
                 let picture = pictures.iter().find(|picture| picture["view"] == view).unwrap();
                 let drawn = picture["description"].as_str().unwrap();
-                let shown = model.scene().stage.drawing.description.to_string();
+                let shown = model.depiction().stage.drawing.description.to_string();
                 let (_, more) = drawn.split_once(shown.trim()).expect(drawn);
                 // Only an exported diagram describes more. Elsewhere, it would be a verdict that the question hides.
                 assert_eq!(more.is_empty(), view != "sequence", "{link}: {more}");

@@ -3,10 +3,10 @@
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, Msg, PracticeMsg, Request, update,
 };
-use crate::effort;
-use crate::scene::{
+use crate::depiction::{
     AnswerForm, Hue, LessonPanel, LessonPart, NodeState, PracticeKind, RequestOutcome, Stage,
 };
+use crate::effort;
 use crate::tests::it::app_lessons::reveal;
 use crate::tests::it::stage_boxes::texts;
 use crate::text::page::lesson as words;
@@ -186,8 +186,8 @@ fn an_open_question_hides_what_the_answered_one_explains() {
     for (kind, telltales) in telltales {
         for seed in 0..40 {
             let mut model = question(kind, seed);
-            let (scene, lesson) = (model.scene(), model.lesson().expect("a lesson"));
-            let (stage, shown) = (&scene.stage, words_of(&scene.stage));
+            let (depiction, lesson) = (model.depiction(), model.lesson().expect("a lesson"));
+            let (stage, shown) = (&depiction.stage, words_of(&depiction.stage));
             assert!(!telltales.iter().any(|word| shown.contains(word)), "{kind} {seed}: {shown}");
             for node in stage.nodes.iter() {
                 assert!(node.replica.is_none() && node.holds.is_empty() && node.status.is_none());
@@ -197,7 +197,7 @@ fn an_open_question_hides_what_the_answered_one_explains() {
             assert!(light.nodes.is_empty() && light.clients.is_empty() && light.panels.is_empty());
             assert!(stage.drawing.buttons.is_empty(), "{kind} {seed}");
             look_up(&mut model);
-            let explained = words_of(&model.scene().stage);
+            let explained = words_of(&model.depiction().stage);
             assert!(
                 telltales.iter().any(|it| explained.contains(it)),
                 "{kind} {seed}: {explained}"
@@ -209,10 +209,10 @@ fn an_open_question_hides_what_the_answered_one_explains() {
 #[test]
 fn an_open_ring_has_no_walk_and_no_colored_arc() {
     for seed in 0..40 {
-        let scene = question("ring", seed).scene();
-        let stage = &scene.stage;
+        let depiction = question("ring", seed).depiction();
+        let stage = &depiction.stage;
         assert!(stage.key_dot().is_some() && !stage.has_walk());
-        let is_arc = |shape: &&crate::scene::Shape| format!("{shape:?}").contains("Faint");
+        let is_arc = |shape: &&crate::depiction::Shape| format!("{shape:?}").contains("Faint");
         assert!(stage.drawing.below.iter().filter(is_arc).all(|arc| arc.hue == Hue::Neutral));
     }
 }
@@ -222,7 +222,7 @@ fn an_open_ring_shows_every_position_that_the_question_gives() {
     for seed in 0..40 {
         let model = question("ring", seed);
         let (say, ask) = text(&model);
-        let shown = numbers(&words_of(&model.scene().stage).replace('\u{2212}', "-"));
+        let shown = numbers(&words_of(&model.depiction().stage).replace('\u{2212}', "-"));
         // The first two numbers are the ring's range.
         let mut given = numbers(&say).into_iter().skip(2).chain([numbers(&ask)[0]]);
         assert!(given.all(|number| shown.contains(&number)), "{seed}: {say} {ask} {shown:?}");
@@ -232,7 +232,7 @@ fn an_open_ring_shows_every_position_that_the_question_gives() {
 #[test]
 fn open_clocks_list_alice_first_whoever_wrote_first() {
     for seed in 0..40 {
-        let shown = words_of(&question("clocks", seed).scene().stage);
+        let shown = words_of(&question("clocks", seed).depiction().stage);
         assert!(shown.find("Alice").expect("Alice") < shown.find("Bob").expect("Bob"), "{shown}");
     }
 }
@@ -244,14 +244,22 @@ fn a_quorum_question_hides_its_unknown_and_then_plays_at_the_limit() {
         let (_, ask) = text(&model);
         for (letter, place) in [("R", 1), ("W", 2)] {
             let is_asked = ask.contains(&format!("smallest {letter}"));
-            assert_eq!(words_of(&model.scene().stage).contains(&format!("{letter} = ?")), is_asked);
+            assert_eq!(
+                words_of(&model.depiction().stage).contains(&format!("{letter} = ?")),
+                is_asked
+            );
             assert_eq!(model.run().offer().counts[place], !is_asked);
         }
         let answer = look_up(&mut model);
-        let scene = model.scene();
-        let down = scene.stage.nodes.iter().filter(|node| node.state == NodeState::Down).count();
-        assert_eq!(scene.request.as_ref().map(|it| it.outcome), Some(RequestOutcome::Ok), "{seed}");
-        let notes = scene.stage.nodes.iter().flat_map(|node| texts(&node.marks));
+        let depiction = model.depiction();
+        let down =
+            depiction.stage.nodes.iter().filter(|node| node.state == NodeState::Down).count();
+        assert_eq!(
+            depiction.request.as_ref().map(|it| it.outcome),
+            Some(RequestOutcome::Ok),
+            "{seed}"
+        );
+        let notes = depiction.stage.nodes.iter().flat_map(|node| texts(&node.marks));
         let is_note = |text: &&str| ["is in both groups", "is in both", "both"].contains(text);
         let shared = notes.map(|it| &*it.text).filter(is_note).count();
         match ask.contains("smallest") {

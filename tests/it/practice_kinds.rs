@@ -1,7 +1,7 @@
 //! Questions on partitions, Merkle trees and last write wins, against solvers that read only their text.
 
 use crate::app::{LessonMsg, update};
-use crate::scene::{AnswerForm, LessonPart};
+use crate::depiction::{AnswerForm, LessonPart};
 use crate::tests::it::app_lessons::reveal;
 use crate::tests::it::practice::{KINDS, assert_agrees, look_up, numbers, question, text};
 

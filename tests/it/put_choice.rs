@@ -1,7 +1,7 @@
 //! A put never drops a sibling without asking, and a merge task isn't done while an item is missing.
 
 use crate::app::{ClientMsg, FileMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, update};
-use crate::scene::LessonPart;
+use crate::depiction::LessonPart;
 use crate::tests::it::app_lessons::{card, open, watch};
 use crate::tests::scenarios::{files_of, read};
 use crate::tests::snapshot;
@@ -34,7 +34,7 @@ fn joined(items: &[Rc<str>]) -> String {
 
 /// Returns the carts on the key's first replica.
 fn stored(model: &Model) -> Vec<String> {
-    model.scene().replicas.rows[0].siblings.iter().map(|one| joined(&one.items)).collect()
+    model.depiction().replicas.rows[0].siblings.iter().map(|one| joined(&one.items)).collect()
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn the_answer_goes_through_the_node_that_the_put_was_dropped_on() {
             Msg::Client(BOB, ClientMsg::AskOnce(node, Box::new(ClientMsg::PutOrAsk))),
         );
         act(&mut model, BOB, ClientMsg::AnswerPut(PutAnswer::Merge));
-        assert_eq!(model.scene().request.as_ref().expect("a put").path[0].hops[0].node, node);
+        assert_eq!(model.depiction().request.as_ref().expect("a put").path[0].hops[0].node, node);
     }
 }
 
@@ -142,7 +142,7 @@ fn no_task_is_done_by_dropping_an_item() {
             for kept in 0..2 {
                 let mut model = Model::new();
                 open(&mut model, &format!("lesson={name}&step={step}"));
-                let siblings = model.scene().clients[0].siblings.clone();
+                let siblings = model.depiction().clients[0].siblings.clone();
                 let (kept, other) = (&siblings[kept], &siblings[1 - kept]);
                 let loses = other.items.iter().any(|item| !kept.items.contains(item));
                 update(

@@ -1,10 +1,10 @@
 //! The Quorum view: its bands hold the nodes that the engine counted, and it fits every stage.
 
+use crate::depiction::{Area, Hue, Mark, Shape, Size, Stage, StageNeeds, StageView};
 use crate::dynamo::note::Note;
 use crate::effort;
-use crate::projection::{SceneCache, Selection, View, scene};
+use crate::projection::{DepictionCache, Selection, View, depiction};
 use crate::scenario;
-use crate::scene::{Area, Hue, Mark, Shape, Size, Stage, StageNeeds, StageView};
 use crate::sim::client::OpKind;
 use crate::sim::history::{Cursor, History};
 use crate::sim::ledger::{Ledger, OpRecord};
@@ -23,7 +23,7 @@ pub fn selection(history: &History) -> Selection {
 }
 
 pub fn stage(history: &History, selection: &Selection) -> Stage {
-    scene(&View { history, time: history.world().now(), selection }).stage
+    depiction(&View { history, time: history.world().now(), selection }).stage
 }
 
 /// Calls `check` with the stage at every step, or at about 40 steps of a longer run.
@@ -32,13 +32,13 @@ pub fn each_step(
     selection: &Selection,
     mut check: impl FnMut(&History, &Stage),
 ) {
-    let mut cache = SceneCache::default();
+    let mut cache = DepictionCache::default();
     let steps = history.edge().0;
     for step in (0..=steps).step_by(usize::try_from(steps / 40 + 1).expect("few steps")) {
         history.seek(Cursor(step));
         check(
             history,
-            &cache.scene(&View { history, time: history.world().now(), selection }).stage,
+            &cache.depiction(&View { history, time: history.world().now(), selection }).stage,
         );
     }
 }

@@ -1,8 +1,8 @@
 //! Receipts that were submitted before a lesson changed, or that come from another version.
 
 use crate::app::{LessonMsg, Model, Request, update};
+use crate::depiction::{AnswerForm, LessonPart, LessonReview};
 use crate::link;
-use crate::scene::{AnswerForm, LessonPart, LessonReview};
 use crate::tests::it::app_lessons::{card, onward, open, reveal};
 use serde_json::{Value, json};
 

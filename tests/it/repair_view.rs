@@ -1,14 +1,14 @@
 //! The Repair view draws what the engine's messages say, and its controls reach the exercises of courses.
 
 use crate::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
+use crate::depiction::{Hue, Size, SpotTarget, Stage, StageView, TreePlace};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::merkle::{Answer, TreeQuestion};
 use crate::dynamo::message::{ExchangeStep, Message};
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::effort;
-use crate::projection::{SceneCache, Selection, View};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::scenario;
-use crate::scene::{Hue, Size, SpotTarget, Stage, StageView, TreePlace};
 use crate::sim::history::{Cursor, History};
 use crate::sim::trace::TraceKind;
 use crate::tests::it::app_lessons::{onward, open, reveal};
@@ -103,9 +103,9 @@ fn compared(shape: &str, carts: u16, damage: &[(u16, u8)], then: Option<Value>) 
     scenario::play(&scenario::parse(&file.to_string()).expect("a well-formed file")).history
 }
 
-fn stage(history: &History, selection: Selection, cache: &mut SceneCache) -> Stage {
+fn stage(history: &History, selection: Selection, cache: &mut DepictionCache) -> Stage {
     let selection = Selection { view: StageView::Repair, key: "cart:1".into(), ..selection };
-    cache.scene(&View { history, time: history.world().now(), selection: &selection }).stage
+    cache.depiction(&View { history, time: history.world().now(), selection: &selection }).stage
 }
 
 proptest! {
@@ -124,7 +124,7 @@ proptest! {
         let (width, depth) = [(4, 2), (2, 2), (2, 3), (2, 4), (2, 10), (2, 20)][shape];
         let put = json!({"put": {"client": "Alice", "key": "cart:1", "value": ["jam"]}});
         let mut history = compared(SHAPES[shape], carts, &damage, writes.then_some(put));
-        let (mut cache, mut checked) = (SceneCache::default(), 0);
+        let (mut cache, mut checked) = (DepictionCache::default(), 0);
         for step in 0..=history.edge().0 {
             history.seek(Cursor(step));
             let stage = stage(&history, Selection { stage: WIDE, ..Selection::default() }, &mut cache);
@@ -152,7 +152,7 @@ fn every_shape_has_room_at_every_step() {
     for shape in effort::thinned(SHAPES, 8) {
         let mut history = compared(shape, 30, &[(3, 1), (9, 2)], None);
         for &(size, is_large, needs) in STAGES.iter() {
-            let mut cache = SceneCache::default();
+            let mut cache = DepictionCache::default();
             for step in 0..=history.edge().0 {
                 history.seek(Cursor(step));
                 let mut selection =
@@ -174,7 +174,7 @@ fn a_mended_cart_says_what_the_trees_still_stand_for() {
         let history = compared("binary-8", 8, damage, None);
         for size in [phone, WIDE] {
             let selection = Selection { stage: size, ..Selection::default() };
-            let stage = stage(&history, selection, &mut SceneCache::default());
+            let stage = stage(&history, selection, &mut DepictionCache::default());
             let labels = stage.drawing.above.iter().flat_map(|shape| texts(&shape.marks));
             let missing = Vec::from_iter(labels.filter(|it| it.text.contains("missing")));
             assert_eq!(missing.len(), damage.len(), "{size:?}");
@@ -191,7 +191,7 @@ fn a_list_with_no_room_for_a_cart_counts_them_all() {
     let history = scenario::play(&scenario::parse(&file.to_string()).unwrap()).history;
     let selection =
         Selection { stage: Size { width: 3_900, height: 3_000 }, ..Selection::default() };
-    let stage = stage(&history, selection, &mut SceneCache::default());
+    let stage = stage(&history, selection, &mut DepictionCache::default());
     let labels = stage.drawing.above.iter().flat_map(|shape| texts(&shape.marks));
     assert_eq!(labels.filter(|it| &*it.text == "2 carts").count(), 2);
 }
@@ -206,14 +206,14 @@ fn with_carts() -> Model {
 }
 
 fn pair(model: &Model) -> [u16; 2] {
-    model.scene().stage.drawing.trees.as_ref().expect("two trees").pair
+    model.depiction().stage.drawing.trees.as_ref().expect("two trees").pair
 }
 
 fn compare(model: &mut Model) -> Vec<usize> {
     let [node, peer] = pair(model);
     update(model, ClusterMsg::Compare { node, peer });
     play(model);
-    counts(&model.scene().stage)
+    counts(&model.depiction().stage)
 }
 
 /// ETH Zurich, Big Data, exercise sheet 2, exercise 4: of eight blocks, the last two differ.
@@ -224,7 +224,7 @@ fn the_last_two_of_eight_leaves_take_seven_hashes() {
         update(&mut model, ViewMsg::PinHash(Some(TreePlace { level: 3, index })));
         update(&mut model, ClusterMsg::WipeShownKey);
     }
-    assert_eq!(counts(&model.scene().stage), [2], "both wiped carts have changed");
+    assert_eq!(counts(&model.depiction().stage), [2], "both wiped carts have changed");
     assert_eq!(compare(&mut model), [7, 2]);
     assert_eq!(compare(&mut model), [1, 0]);
     walk_both_ways(&mut model);
@@ -238,10 +238,10 @@ fn a_change_reaches_exactly_the_hashes_above_its_leaf() {
         update(&mut model, ClusterMsg::Fill(300));
         update(&mut model, ViewMsg::PinHash(Some(TreePlace { level: 3, index: 5 })));
         for _ in 0..2 {
-            let before = hashes(&model.scene().stage);
+            let before = hashes(&model.depiction().stage);
             update(&mut model, ClusterMsg::ChangeShownKey);
             update(&mut model, TimeMsg::JumpToEnd);
-            let after = hashes(&model.scene().stage);
+            let after = hashes(&model.depiction().stage);
             let changed: Vec<_> =
                 after.keys().filter(|at| after[at] != before[at]).copied().collect();
             assert_eq!(changed, [(0, 0), (1, 1), (2, 2), (3, 5)], "{preset}");
@@ -257,13 +257,13 @@ fn a_change_reaches_exactly_the_hashes_above_its_leaf() {
 fn hashes_that_differ_are_marked_before_a_comparison() {
     let mut model = with_carts();
     let marked = |model: &Model| {
-        model.scene().stage.drawing.above.iter().filter(|it| it.hue == Hue::Warning).count()
+        model.depiction().stage.drawing.above.iter().filter(|it| it.hue == Hue::Warning).count()
     };
     assert_eq!(marked(&model), 0);
     update(&mut model, ClusterMsg::WipeShownKey);
     // Another action ends the highlight of what has just changed.
     update(&mut model, ClusterMsg::SetSloppy(false));
-    let differing = hashes(&model.scene().stage).values().filter(|it| it[0] != it[1]).count();
+    let differing = hashes(&model.depiction().stage).values().filter(|it| it[0] != it[1]).count();
     assert_eq!((differing, marked(&model)), (4, 8));
 }
 
@@ -290,15 +290,15 @@ fn changing_the_shape_during_a_comparison_starts_it_again() {
     update(&mut model, ClusterMsg::Compare { node, peer });
     update(&mut model, ClusterMsg::SetKnob(Knob::MerkleTree, KnobValue::Word("binary-million")));
     play(&mut model);
-    assert_eq!(counts(&model.scene().stage), [41, 1]);
+    assert_eq!(counts(&model.depiction().stage), [41, 1]);
 }
 
 #[test]
 fn files_keep_four_children_and_sixteen_leaves() {
     let mut model = opened(r#"{"version": 1, "view": "repair", "script": [{"fill": 9}]}"#);
-    assert_eq!(hashes(&model.scene().stage).len(), 1 + 4 + 16);
+    assert_eq!(hashes(&model.depiction().stage).len(), 1 + 4 + 16);
     update(&mut model, FileMsg::ChoosePreset("cassandra"));
-    assert_eq!(hashes(&model.scene().stage).len(), 1 + 2 + 4 + 8);
+    assert_eq!(hashes(&model.depiction().stage).len(), 1 + 2 + 4 + 8);
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn with_dead_replica() -> (Model, u16) {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     finish(&mut model);
-    let replicas = model.scene().replicas.rows.iter().map(|row| row.node).collect::<Vec<u16>>();
+    let replicas = model.depiction().replicas.rows.iter().map(|row| row.node).collect::<Vec<u16>>();
     let node = *replicas.last().expect("a replica");
     update(&mut model, ClusterMsg::Crash(node));
     (model, node)
@@ -23,7 +23,7 @@ fn with_dead_replica() -> (Model, u16) {
 
 fn log_text(model: &Model) -> String {
     let lines: Vec<String> =
-        model.scene().account.iter().map(|line| line.text.to_string()).collect();
+        model.depiction().account.iter().map(|line| line.text.to_string()).collect();
     lines.join("\n")
 }
 
@@ -48,7 +48,7 @@ fn a_disk_that_is_set_back_to_before_the_write_holds_nothing() {
     update(&mut model, ClusterMsg::Restore { node, text: "0 s".to_owned() });
     update(&mut model, ClusterMsg::restart(node));
     let row = |model: &Model| {
-        let replicas = model.scene().replicas.clone();
+        let replicas = model.depiction().replicas.clone();
         replicas.rows.iter().find(|row| row.node == node).map(|row| row.siblings.len())
     };
     assert_eq!(row(&model), Some(0), "{}", log_text(&model));
@@ -74,11 +74,11 @@ fn an_invalid_restore_time_is_reported() {
 #[test]
 fn a_node_that_is_gone_for_good_is_replaced_under_its_name() {
     let (mut model, node) = with_dead_replica();
-    let nodes = model.scene().stage.nodes.len();
-    let name = model.scene().stage.nodes[usize::from(node)].name.clone();
+    let nodes = model.depiction().stage.nodes.len();
+    let name = model.depiction().stage.nodes[usize::from(node)].name.clone();
     update(&mut model, ClusterMsg::Replace(node));
     finish(&mut model);
-    let stage = &model.scene().stage.nodes;
+    let stage = &model.depiction().stage.nodes;
     let alike = stage.iter().filter(|one| one.name == name).count();
     assert_eq!(
         alike,
@@ -97,7 +97,7 @@ fn a_node_has_no_backup_from_before_it_joined() {
     finish(&mut model);
     update(&mut model, ClusterMsg::AddNode);
     finish(&mut model);
-    let node = u16::try_from(model.scene().stage.nodes.len() - 1).expect("a node");
+    let node = u16::try_from(model.depiction().stage.nodes.len() - 1).expect("a node");
     update(&mut model, ClusterMsg::Crash(node));
     let before = model.saved_run();
     update(&mut model, ClusterMsg::Restore { node, text: "0 s".to_owned() });

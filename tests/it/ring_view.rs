@@ -1,9 +1,9 @@
 //! The Ring view shows the engine's walk, the leader's picture its logs, and a partition a gap.
 
+use crate::depiction::{Area, Mark, Point, SpotTarget, Stage};
 use crate::effort;
 use crate::projection::{self, Selection, View};
 use crate::scenario;
-use crate::scene::{Area, Mark, Point, SpotTarget, Stage};
 use crate::tests::it::stage_data::is_inside;
 use crate::tests::scenarios::{files, read};
 use std::f64::consts::TAU;
@@ -14,7 +14,8 @@ fn stage_at_end(text: &str) -> Stage {
     let world = history.world();
     let key = world.names().keys().next().map(|(name, _)| name.clone()).unwrap_or_default();
     let selection = Selection { key, ..Selection::default() };
-    projection::scene(&View { history: &history, time: world.now(), selection: &selection }).stage
+    projection::depiction(&View { history: &history, time: world.now(), selection: &selection })
+        .stage
 }
 
 /// Returns the stage at the end of a run that writes the key `k` once. `position` is the key's place on a ring with these

@@ -12,26 +12,26 @@ fn a_row_that_nobody_wrote_is_shown_as_one() {
     let mut model = opened(&named("at-equal-time-stamps-two-rows-are-mixed"));
     assert!(model.notices().is_empty(), "{:?}", model.notices());
     update(&mut model, TimeMsg::JumpToEnd);
-    let scene = model.scene();
-    let versions = scene.versions.versions.iter();
+    let depiction = model.depiction();
+    let versions = depiction.versions.versions.iter();
     let shown: Vec<String> = versions
         .map(|version| format!("{} {} {}", version.live, version.text, version.author))
         .collect();
     let nobody = log::nobody(&["client"]);
     assert_eq!(shown.len(), 3);
     assert_eq!(shown[..2], ["false c1=1, c2=9 client", "false c1=2, c2=3 client"]);
-    assert!(scene.versions.versions[2].mixed);
+    assert!(depiction.versions.versions[2].mixed);
     snapshot::sentence("versions: a mixed row", &shown[2], &["true", "c1=2, c2=9", &nobody]);
-    for row in scene.replicas.rows.iter() {
+    for row in depiction.replicas.rows.iter() {
         let held: Vec<_> =
             row.siblings.iter().map(|one| (one.items.concat(), &one.author)).collect();
         assert_eq!(held.len(), 1, "{}", row.name);
         assert_eq!(held[0].0, "c1=2, c2=9");
         assert_eq!(held[0].1.as_ref(), nobody);
     }
-    assert_eq!(count_lines(&scene.account, &log::row_mixed("*", "*", "*", "*")), 1);
+    assert_eq!(count_lines(&depiction.account, &log::row_mixed("*", "*", "*", "*")), 1);
     // A node shows one line per cell.
-    for node in scene.stage.nodes.iter() {
+    for node in depiction.stage.nodes.iter() {
         let holds: Vec<&str> = node.holds.iter().map(|value| &*value.text).collect();
         assert_eq!(holds, ["c1=2", "c2=9"], "{}", node.name);
     }

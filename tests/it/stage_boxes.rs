@@ -2,14 +2,14 @@
 //! lesson in every view, at every stage size.
 
 use crate::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
-use crate::effort;
-use crate::effort::sample;
-use crate::projection::{SceneCache, Selection, View};
-use crate::scenario;
-use crate::scene::{
+use crate::depiction::{
     Area, End, FlightShape, FlightStatus, Label, LessonPart, Mark, Size, Stage, StageNeeds,
     StageView,
 };
+use crate::effort;
+use crate::effort::sample;
+use crate::projection::{DepictionCache, Selection, View};
+use crate::scenario;
 use crate::sim::history::{Cursor, History};
 use crate::tests::it::practice::{KINDS, look_up};
 use crate::tests::it::traced_files;
@@ -237,9 +237,9 @@ pub fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, Str
             offers_settings: true,
             ..Selection::default()
         };
-        (selection, SceneCache::default())
+        (selection, DepictionCache::default())
     });
-    let mut stages: Vec<(Selection, SceneCache)> = stages.collect();
+    let mut stages: Vec<(Selection, DepictionCache)> = stages.collect();
     let (mut found, mut before, mut is_quiet) = (BTreeMap::new(), None, false);
     let stride = effort::stride();
     for (turn, step) in (0..=history.edge().0).enumerate() {
@@ -250,13 +250,14 @@ pub fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, Str
             if at > 0 && !(at + turn).is_multiple_of(every) {
                 continue;
             }
-            let scene = cache.scene(&View { history, time, selection });
+            let depiction = cache.depiction(&View { history, time, selection });
             if at == 0 {
-                let Stage { nodes, clients, flights, drawing, links, .. } = scene.stage.clone();
-                let shown = Some((nodes, clients, flights, drawing, links, scene.account.len()));
+                let Stage { nodes, clients, flights, drawing, links, .. } = depiction.stage.clone();
+                let shown =
+                    Some((nodes, clients, flights, drawing, links, depiction.account.len()));
                 is_quiet = std::mem::replace(&mut before, shown.clone()) == shown;
             }
-            for fault in faults(&scene.stage) {
+            for fault in faults(&depiction.stage) {
                 let Size { width, height } = selection.stage;
                 let at = || {
                     format!("{place} at step {step} on {width} x {height}, {:?}", selection.view)
@@ -350,8 +351,8 @@ fn the_numbers_of_exam_rings_are_shown_and_have_room() {
                 Selection { key: "row".into(), stage, is_large, needs, ..Selection::default() };
             let view =
                 View { history: &history, time: history.world().now(), selection: &selection };
-            let scene = SceneCache::default().scene(&view);
-            let texts = view_texts(&scene.stage).map(|text| text.name.replace('\u{2212}', "-"));
+            let depiction = DepictionCache::default().depiction(&view);
+            let texts = view_texts(&depiction.stage).map(|text| text.name.replace('\u{2212}', "-"));
             let mut shown: Vec<i64> = texts.filter_map(|text| text.parse().ok()).collect();
             shown.sort_unstable();
             if shown != expected {
@@ -388,13 +389,15 @@ fn the_shop_has_room_above_its_strip() {
                     offers_settings: true,
                     ..Selection::default()
                 };
-                let scene = SceneCache::default().scene(&View {
+                let depiction = DepictionCache::default().depiction(&View {
                     history: &history,
                     time,
                     selection: &selection,
                 });
                 let place = format!("{preset} at {ms} ms on {stage:?}, {view:?}");
-                wrong.extend(faults(&scene.stage).into_iter().map(|fault| (fault, place.clone())));
+                wrong.extend(
+                    faults(&depiction.stage).into_iter().map(|fault| (fault, place.clone())),
+                );
             }
         }
     }
@@ -422,7 +425,12 @@ fn nothing_covers_anything_in_any_lesson() {
             update(&mut model, ViewMsg::Enlarge(is_large));
             update(&mut model, FileMsg::OpenText(read(&path)));
             while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Ends(_)) {
-                assert_eq!(faults(&model.scene().stage), [""; 0], "{} on {size:?}", path.display());
+                assert_eq!(
+                    faults(&model.depiction().stage),
+                    [""; 0],
+                    "{} on {size:?}",
+                    path.display()
+                );
                 match model.is_moving() {
                     true => update(&mut model, TimeMsg::Tick),
                     false => update(&mut model, LessonMsg::Onward),
@@ -440,9 +448,13 @@ fn nothing_covers_anything_in_practice() {
             model.resize_stage(size);
             update(&mut model, ViewMsg::Enlarge(is_large));
             update(&mut model, FileMsg::OpenText(format!("practice={kind}&seed={seed}")));
-            assert_eq!(faults(&model.scene().stage), [""; 0], "{kind} {seed} on {size:?}");
+            assert_eq!(faults(&model.depiction().stage), [""; 0], "{kind} {seed} on {size:?}");
             look_up(&mut model);
-            assert_eq!(faults(&model.scene().stage), [""; 0], "{kind} {seed} on {size:?}, solved");
+            assert_eq!(
+                faults(&model.depiction().stage),
+                [""; 0],
+                "{kind} {seed} on {size:?}, solved"
+            );
         }
     }
 }
@@ -460,23 +472,23 @@ fn every_number_of_nodes_and_clients_has_room() {
             let groups = [0, 1]
                 .map(|side| (0..nodes).filter(|node| node % 2 == side).map(End::Node).collect());
             let what = format!("{nodes} nodes on {size:?}, {view:?}");
-            assert_eq!(faults(&model.scene().stage), [""; 0], "{what}");
+            assert_eq!(faults(&model.depiction().stage), [""; 0], "{what}");
             update(&mut model, ClusterMsg::Partition { groups: groups.to_vec(), one_way: false });
-            assert_eq!(faults(&model.scene().stage), [""; 0], "{what}, parted");
+            assert_eq!(faults(&model.depiction().stage), [""; 0], "{what}, parted");
         }
     }
 }
 
 #[test]
 fn eighteen_discs_on_a_desktop_and_the_replicas_of_twelve_on_a_phone_are_large_enough_to_press() {
-    let holds = |node: &crate::scene::NodeGlyph, least: i32| node.area.height >= least;
+    let holds = |node: &crate::depiction::NodeGlyph, least: i32| node.area.height >= least;
     for ((stage, _, needs), nodes, least) in [(STAGES[0], 18, 340), (STAGES[2], 12, 340)] {
         let mut model = Model::new();
         update(&mut model, crate::tests::it::clusters::of_nodes(nodes));
         update(&mut model, ViewMsg::FitStage(stage, needs));
-        let scene = model.scene();
+        let depiction = model.depiction();
         assert!(
-            scene
+            depiction
                 .stage
                 .nodes
                 .iter()

@@ -2,11 +2,11 @@
 
 use crate::app::examples::LECTURE;
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::effort;
-use crate::scene::{
-    End, Label, LessonPart, Mark, NodeGlyph, NodeState, Point, Scene, Size, Stage, StageNeeds,
+use crate::depiction::{
+    Depiction, End, Label, LessonPart, Mark, NodeGlyph, NodeState, Point, Size, Stage, StageNeeds,
     StageView,
 };
+use crate::effort;
 use crate::tests::it::stage_boxes::{STAGES, VIEWS, faults, stages, texts};
 use crate::tests::scenarios::{files_of, read};
 use rand_core::RngCore;
@@ -65,9 +65,9 @@ fn is_on_lane(node: &NodeGlyph, picture: &[&Label]) -> bool {
     node.state != NodeState::Up || node.holds.is_empty() || lane.any(has_value)
 }
 
-/// Returns the texts that the view's picture must have, from the scene's panels and counts.
-fn expected(scene: &Scene) -> Vec<String> {
-    let stage = &scene.stage;
+/// Returns the texts that the view's picture must have, from the depiction's panels and counts.
+fn expected(depiction: &Depiction) -> Vec<String> {
+    let stage = &depiction.stage;
     match stage.view {
         StageView::Keys => stage
             .drawing
@@ -77,7 +77,7 @@ fn expected(scene: &Scene) -> Vec<String> {
             .map(|bar| bar.keys.to_string())
             .collect(),
         StageView::Versions => {
-            let live = scene.versions.versions.iter().filter(|it| it.live && !it.mixed);
+            let live = depiction.versions.versions.iter().filter(|it| it.live && !it.mixed);
             live.flat_map(|it| {
                 it.clock
                     .entries
@@ -130,8 +130,8 @@ fn has_grounds(stage: &Stage) -> bool {
     })
 }
 
-fn losses(scene: &Scene) -> Vec<String> {
-    let (stage, mut found) = (&scene.stage, faults(&scene.stage));
+fn losses(depiction: &Depiction) -> Vec<String> {
+    let (stage, mut found) = (&depiction.stage, faults(&depiction.stage));
     let shapes = stage.drawing.below.iter().chain(&stage.drawing.above);
     let picture: Vec<_> =
         shapes.flat_map(|it| texts(&it.marks)).chain(stage.middle.iter()).collect();
@@ -159,7 +159,7 @@ fn losses(scene: &Scene) -> Vec<String> {
     };
     found.extend((!has_picture).then(|| "no picture".to_owned()));
     found.extend((!has_grounds(stage)).then(|| "a card is off its ground".to_owned()));
-    let lacking = expected(scene).into_iter().filter(|text| {
+    let lacking = expected(depiction).into_iter().filter(|text| {
         picture
             .iter()
             .all(|it| !format!(" {} ", it.text.replace(',', "")).contains(&format!(" {text} ")))
@@ -172,7 +172,7 @@ fn losses(scene: &Scene) -> Vec<String> {
         holders
             .filter(|node| match stage.view {
                 // Until a visit is watched, it has a notice in place of its lanes.
-                StageView::Sequence if scene.strip.is_some() => false,
+                StageView::Sequence if depiction.strip.is_some() => false,
                 StageView::Sequence => !is_on_lane(node, &picture),
                 _ => !is_whole(node),
             })
@@ -186,10 +186,10 @@ fn losses(scene: &Scene) -> Vec<String> {
 fn check(model: &mut Model, rooms: Vec<Room>, name: &str, found: &mut BTreeMap<String, String>) {
     for room in rooms {
         resize(model, room);
-        let scene = model.scene();
+        let depiction = model.depiction();
         let place =
-            format!("{name} on {} x {}, {:?}", room.0.width, room.0.height, scene.stage.view);
-        found.extend(losses(&scene).into_iter().map(|loss| (loss, place.clone())));
+            format!("{name} on {} x {}, {:?}", room.0.width, room.0.height, depiction.stage.view);
+        found.extend(losses(&depiction).into_iter().map(|loss| (loss, place.clone())));
     }
 }
 
@@ -235,7 +235,8 @@ fn every_cue_of_every_scene_keeps_its_data_in_every_view() {
     for name in effort::thinned(LECTURE.iter().map(|scene| scene.example.name), 20) {
         let mut model = crate::tests::it::playing::opened(&format!("example={name}"));
         loop {
-            let (own, has_strip) = (model.scene().stage.view, model.scene().strip.is_some());
+            let (own, has_strip) =
+                (model.depiction().stage.view, model.depiction().strip.is_some());
             let rooms =
                 if has_strip { stages(|row| vec![row.above_strip]) } else { STAGES.clone() };
             for view in VIEWS.into_iter().filter(|view| *view != own).chain([own]) {
@@ -245,7 +246,7 @@ fn every_cue_of_every_scene_keeps_its_data_in_every_view() {
             for room in rooms.into_iter().filter(|room| room.1) {
                 resize(&mut model, room);
                 found.extend(
-                    (model.scene().stage.size != room.0)
+                    (model.depiction().stage.size != room.0)
                         .then(|| (format!("{name} scrolls"), format!("{room:?}"))),
                 );
             }
@@ -284,7 +285,13 @@ fn replicas_keep_their_carts_in_any_system_of_any_size() {
         }
         update(&mut model, TimeMsg::JumpToEnd);
         assert!(
-            model.scene().stage.nodes.iter().flat_map(|it| &it.holds).any(|it| it.items.len() == 3)
+            model
+                .depiction()
+                .stage
+                .nodes
+                .iter()
+                .flat_map(|it| &it.holds)
+                .any(|it| it.items.len() == 3)
         );
         for view in [StageView::Ring, StageView::Quorum, StageView::Versions] {
             update(&mut model, ViewMsg::ShowView(view));
@@ -312,11 +319,11 @@ fn on_a_phone_a_cart_wraps_and_a_long_one_counts_the_rest() {
             update(&mut model, Msg::Client(0, ClientMsg::AddItem(item.into())));
             update(&mut model, Msg::Client(0, ClientMsg::Put));
             update(&mut model, TimeMsg::JumpToEnd);
-            let scene = model.scene();
+            let depiction = model.depiction();
             let node =
-                scene.stage.nodes.iter().find(|it| it.replica == Some(1)).expect("a replica");
+                depiction.stage.nodes.iter().find(|it| it.replica == Some(1)).expect("a replica");
             let shown = value_lines(node).join(" ");
-            let graph = scene.stage.drawing.above.iter().flat_map(|it| texts(&it.marks));
+            let graph = depiction.stage.drawing.above.iter().flat_map(|it| texts(&it.marks));
             let has_clock = |clock| texts(&node.marks).chain(graph).any(|it| it.text == clock);
             assert!(node.holds[0].clock.clone().is_none_or(has_clock), "{view:?}: {shown}");
             let named = node.holds[0].items.iter().filter(|item| shown.contains(&***item)).count();
@@ -331,14 +338,14 @@ fn on_a_phone_the_ring_is_large_and_its_cards_keep_their_columns_through_a_parti
     let mut model = crate::tests::it::playing::opened("example=partition");
     resize(&mut model, STAGES[2]);
     let columns = |model: &Model| {
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         assert!(stage.nodes.iter().all(|it| 2 * stage.circle.1 > it.area.width * 5 / 4));
         Vec::from_iter(stage.nodes.iter().map(|it| it.area.left > stage.circle.0.x))
     };
     let before = columns(&model);
     update(&mut model, TimeMsg::Cue);
     update(&mut model, TimeMsg::Cue);
-    assert!(model.scene().stage.partition_tag.is_some());
+    assert!(model.depiction().stage.partition_tag.is_some());
     assert_eq!(columns(&model), before);
 }
 
@@ -358,7 +365,7 @@ fn a_card_that_reaches_both_sides_stands_on_neither() {
     );
     for view in views_with_cards() {
         update(&mut model, ViewMsg::ShowView(view));
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         assert!(has_grounds(stage), "{view:?}");
         for card in [stage.nodes[2].area, stage.clients[1].area] {
             assert!(stage.groups.iter().all(|it| !is_inside(&it.path, card.middle())), "{view:?}");
@@ -389,7 +396,7 @@ fn every_view_shows_any_two_sides_on_their_grounds() {
         {
             update(&mut model, ViewMsg::ShowView(view));
             resize(&mut model, room);
-            let stage = &model.scene().stage;
+            let stage = &model.depiction().stage;
             if !has_grounds(stage) || !faults(stage).is_empty() {
                 found.push(format!("{bits:06b}, {view:?} on {:?}: {:?}", room.0, faults(stage)));
             }
@@ -410,7 +417,7 @@ fn no_message_gets_across_a_partition() {
     let mut seen = 0;
     while model.is_moving() {
         update(&mut model, TimeMsg::Frame(50_000));
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         let mut beyond =
             stage.groups.iter().filter(|it| it.number != stage.clients[0].group.unwrap());
         seen += stage.flights.iter().filter(|it| !it.status.is_in_flight()).count();

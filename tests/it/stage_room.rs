@@ -1,7 +1,7 @@
 //! The picture gets the room: the ring is wider than any node's card, and a partition is one clean cut.
 
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
-use crate::scene::{Area, End, Size, Stage, StageNeeds};
+use crate::depiction::{Area, End, Size, Stage, StageNeeds};
 use crate::tests::it::stage_boxes::{STAGES, faults, stages, texts};
 
 /// Returns the stage after the first cue of a lecture scene. A cue is the part that one press plays.
@@ -12,7 +12,7 @@ fn after_cue(scene: &str, (size, is_large, needs): (Size, bool, StageNeeds)) -> 
     update(&mut model, ViewMsg::Enlarge(is_large));
     update(&mut model, TimeMsg::Cue);
     update(&mut model, TimeMsg::Cue);
-    model.scene().stage.clone()
+    model.depiction().stage.clone()
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn half_of_the_ring_is_one_cut_away_from_the_rest() {
                 &mut model,
                 ClusterMsg::Partition { groups: vec![side(0), side(1)], one_way: false },
             );
-            let stage = &model.scene().stage;
+            let stage = &model.depiction().stage;
             // A client's card has its side's tint, and needs no corner of that side.
             let mut discs = stage.clone();
             discs.clients = [].into();
@@ -88,7 +88,7 @@ fn with_two_regions_no_node_is_beyond_the_quorum_views_verdict() {
         update(&mut model, FileMsg::OpenText("example=regions&view=quorum&at=165000".to_owned()));
         update(&mut model, ViewMsg::FitStage(size, needs));
         update(&mut model, ViewMsg::Enlarge(is_large));
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         let verdict = stage.drawing.above.iter().flat_map(|shape| texts(&shape.marks));
         let lowest = verdict.map(|text| text.area.top).max().expect("a verdict");
         assert!(stage.nodes.iter().all(|node| node.area.bottom() < lowest), "{size:?}");

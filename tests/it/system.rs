@@ -83,7 +83,7 @@ fn fingerprint_of(model: &Model) -> u64 {
     assert_eq!(notices(&shown), [""; 0]);
     // The reopened run has the same log.
     let lines = |model: &Model| -> Vec<String> {
-        model.scene().account.iter().map(|line| line.text.to_string()).collect()
+        model.depiction().account.iter().map(|line| line.text.to_string()).collect()
     };
     let mut copy = Model::new();
     update(&mut copy, FileMsg::OpenText(format!("run={}", model.saved_run())));
@@ -109,11 +109,11 @@ fn back_to_the_preset_is_one_step_and_can_be_taken_back() {
     assert_eq!(model.system().changes, 2);
     let rule = page::knob(Knob::ReadRepair).0;
     let told = model
-        .scene()
+        .depiction()
         .account
         .iter()
         .any(|line| line.text.contains(rule) && line.text.contains("none"));
-    assert!(told, "{:?}", model.scene().account);
+    assert!(told, "{:?}", model.depiction().account);
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn nodes_and_clients_take_the_names_that_are_typed() {
     assert!(model.position().at_start);
     assert_eq!(notices(&model), [log::begun_anew()]);
     put(&mut model);
-    assert!(model.scene().account.iter().any(|line| line.text.starts_with("Ann")));
+    assert!(model.depiction().account.iter().any(|line| line.text.starts_with("Ann")));
 
     let refused =
         [("0", "Ann"), ("-3", "Ann"), ("70000", "Ann"), ("A, A", "Ann"), ("A, Ann", "Ann")];
@@ -226,7 +226,7 @@ fn starting_over_keeps_the_rules_and_resets_the_carts() {
     let one = Level::Count(1);
     assert_eq!(model.system().quorum, (3, one, one));
     assert_eq!(model.drafts()[0].items, Model::new().drafts()[0].items);
-    assert!(model.scene().account.is_empty());
+    assert!(model.depiction().account.is_empty());
 }
 
 #[test]
@@ -250,7 +250,7 @@ fn acting_at_the_start_inserts_a_step_and_plays_the_later_one_once() {
     update(&mut model, Msg::Client(1, ClientMsg::Put));
     update(&mut model, TimeMsg::JumpToEnd);
     let lines: Vec<String> =
-        model.scene().account.iter().map(|line| line.text.to_string()).collect();
+        model.depiction().account.iter().map(|line| line.text.to_string()).collect();
     let requests = lines.iter().filter_map(|line| line.split_once(" asks ")).map(|it| it.0);
     let clients = requests.filter(|who| ["Alice", "Bob"].contains(who));
     assert_eq!(Vec::from_iter(clients), ["Bob", "Alice"], "{lines:?}");

@@ -1,9 +1,9 @@
 //! What the timeline draws for any time range, and how its window moves.
 
 use crate::app::{TimeMsg, ViewMsg, WindowMove, update};
-use crate::projection::{SceneCache, Selection, TimeWindow, View, Zoom, scene};
+use crate::depiction::{LandmarkKind, Timeline};
+use crate::projection::{DepictionCache, Selection, TimeWindow, View, Zoom, depiction};
 use crate::scenario;
-use crate::scene::{LandmarkKind, Timeline};
 use crate::sim::history::History;
 use crate::tests::it::playing::opened;
 use crate::time::SimTime;
@@ -37,7 +37,7 @@ fn played(text: &str) -> History {
 
 fn timeline(history: &History, window: TimeWindow) -> Rc<Timeline> {
     let selection = Selection { window, ..Selection::default() };
-    scene(&View { history, time: history.world().now(), selection: &selection }).timeline
+    depiction(&View { history, time: history.world().now(), selection: &selection }).timeline
 }
 
 #[test]
@@ -79,12 +79,12 @@ fn idle_time_is_folded_and_labeled_with_its_length() {
 fn the_birth_of_siblings_is_found_among_sixty_operations() {
     let mut model = opened(&operations(60, 40));
     update(&mut model, TimeMsg::JumpToStart);
-    let overview = Rc::clone(&model.scene().timeline.overview);
+    let overview = Rc::clone(&model.depiction().timeline.overview);
     let births = overview.landmarks.iter().filter(|one| one.kind == LandmarkKind::ConflictBorn);
     let births: Vec<_> = births.collect();
     assert_eq!(births.len(), 1, "{:?}", overview.landmarks);
     update(&mut model, TimeMsg::SeekToEvent(births[0].event));
-    let timeline = Rc::clone(&model.scene().timeline);
+    let timeline = Rc::clone(&model.depiction().timeline);
     assert!(timeline.scale.shows(model.position().now), "the window has followed");
     let there = timeline.landmarks.iter().find(|one| one.event == births[0].event);
     assert_eq!(there.map(|one| one.kind), Some(LandmarkKind::ConflictBorn));
@@ -95,19 +95,19 @@ fn the_birth_of_siblings_is_found_among_sixty_operations() {
 fn fitting_shows_the_selected_request_and_then_the_whole_run() {
     let mut model = opened(&operations(60, 40));
     update(&mut model, TimeMsg::JumpToEnd);
-    let edge = model.scene().timeline.edge;
+    let edge = model.depiction().timeline.edge;
     update(&mut model, ViewMsg::SelectRequest(Some(20)));
     update(&mut model, ViewMsg::MoveWindow(WindowMove::Fit));
-    let (from, to) = model.scene().timeline.shown;
+    let (from, to) = model.depiction().timeline.shown;
     assert!(
         from < SimTime(800_000) && SimTime(800_000) < to && to < SimTime(900_000),
         "{from} {to}"
     );
     update(&mut model, ViewMsg::MoveWindow(WindowMove::Fit));
-    let (from, to) = model.scene().timeline.shown;
+    let (from, to) = model.depiction().timeline.shown;
     assert!(from == SimTime::ZERO && edge <= to);
     update(&mut model, ViewMsg::MoveWindow(WindowMove::Fit));
-    assert!(model.scene().timeline.shown.1 < edge);
+    assert!(model.depiction().timeline.shown.1 < edge);
 }
 
 #[test]
@@ -115,10 +115,10 @@ fn playing_turns_a_page_only_where_the_playhead_leaves_it() {
     let mut model = opened(&operations(60, 40));
     update(&mut model, TimeMsg::JumpToStart);
     update(&mut model, TimeMsg::Play);
-    let (mut pages, mut last) = (0, model.scene().timeline.shown.0);
+    let (mut pages, mut last) = (0, model.depiction().timeline.shown.0);
     while model.position().now < SimTime(1_000_000) {
         update(&mut model, TimeMsg::Frame(16_000));
-        let timeline = Rc::clone(&model.scene().timeline);
+        let timeline = Rc::clone(&model.depiction().timeline);
         assert!(timeline.scale.shows(model.position().now));
         pages += usize::from(timeline.shown.0 != last);
         last = timeline.shown.0;
@@ -127,19 +127,23 @@ fn playing_turns_a_page_only_where_the_playhead_leaves_it() {
     // The window doesn't follow playback after the user moves it away.
     update(&mut model, ViewMsg::MoveWindow(WindowMove::Begin(SimTime::ZERO)));
     (0..50).for_each(|_| drop(update(&mut model, TimeMsg::Frame(16_000))));
-    assert_eq!(model.scene().timeline.shown.0, SimTime::ZERO);
+    assert_eq!(model.depiction().timeline.shown.0, SimTime::ZERO);
     update(&mut model, TimeMsg::StepForward);
-    assert!(model.scene().timeline.scale.shows(model.position().now));
+    assert!(model.depiction().timeline.scale.shows(model.position().now));
 }
 
 #[test]
 fn only_the_visible_operations_are_drawn() {
     let history = played(&operations(3_000, 40));
-    let mut cache = SceneCache::default();
+    let mut cache = DepictionCache::default();
     let mut look = |window| {
         let selection = Selection { window, ..Selection::default() };
         cache
-            .scene(&View { history: &history, time: history.world().now(), selection: &selection })
+            .depiction(&View {
+                history: &history,
+                time: history.world().now(),
+                selection: &selection,
+            })
             .timeline
     };
     let page = look(TimeWindow::Page(Zoom::COMMON));

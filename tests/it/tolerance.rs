@@ -2,10 +2,10 @@
 
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::check::risks::Margins;
+use crate::depiction::{LeaderRisk, QuorumVerdict, RequestOutcome};
 use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
 use crate::effort;
-use crate::scene::{LeaderRisk, QuorumVerdict, RequestOutcome};
 use crate::time::SimDuration;
 
 /// Returns a model of a six-node cluster that stores one cart, with N = 3 and both R and W set to `count`.
@@ -22,7 +22,7 @@ fn cluster(preset: &'static str, count: u8, is_sloppy: bool) -> Model {
 /// Kills `failures` nodes, starting with the leader and the replicas. Returns true if `request` then succeeds within three
 /// tries.
 fn works(mut model: Model, failures: usize, request: &ClientMsg) -> bool {
-    let mut nodes = model.scene().stage.nodes.to_vec();
+    let mut nodes = model.depiction().stage.nodes.to_vec();
     nodes.sort_by_key(|node| (!node.role.leads, node.replica.unwrap_or(u8::MAX)));
     for node in &nodes[..failures] {
         update(&mut model, ClusterMsg::Crash(node.id));
@@ -37,7 +37,11 @@ fn works(mut model: Model, failures: usize, request: &ClientMsg) -> bool {
     (0..3).any(|_| {
         update(&mut model, Msg::Client(0, request.clone()));
         update(&mut model, TimeMsg::JumpToEnd);
-        model.scene().request.as_ref().is_some_and(|request| request.outcome == RequestOutcome::Ok)
+        model
+            .depiction()
+            .request
+            .as_ref()
+            .is_some_and(|request| request.outcome == RequestOutcome::Ok)
     })
 }
 
@@ -66,16 +70,17 @@ fn requests_survive_as_many_failures_as_the_page_says_and_no_more() {
 fn a_saved_cart_is_on_more_disks_than_the_page_says_it_can_lose() {
     for preset in ["dynamo", "riak", "cassandra", "dynamodb", "mysql"] {
         let mut model = cluster(preset, 3, false);
-        let scene = model.scene();
+        let depiction = model.depiction();
         let others =
-            scene.stage.nodes.iter().filter(|node| !node.role.leads && node.replica != Some(1));
+            depiction.stage.nodes.iter().filter(|node| !node.role.leads && node.replica != Some(1));
         update(&mut model, ClusterMsg::CutOff(others.map(|node| node.id).collect()));
         update(&mut model, Msg::Client(0, ClientMsg::AddItem("eggs".into())));
         update(&mut model, Msg::Client(0, ClientMsg::Put));
         update(&mut model, TimeMsg::JumpToEnd);
-        let scene = model.scene();
-        let is_saved = scene.request.as_ref().is_some_and(|put| put.outcome == RequestOutcome::Ok);
-        let disks = scene
+        let depiction = model.depiction();
+        let is_saved =
+            depiction.request.as_ref().is_some_and(|put| put.outcome == RequestOutcome::Ok);
+        let disks = depiction
             .stage
             .nodes
             .iter()
@@ -93,7 +98,7 @@ fn the_guarantee_of_a_cluster_with_leaders_names_its_own_limit() {
     let verdict = |preset, w, r| {
         let mut model = cluster(preset, w, false);
         update(&mut model, ClusterMsg::SetCount(QuorumCount::R, Some(r)));
-        model.scene().quorum.verdict
+        model.depiction().quorum.verdict
     };
     let overlap = |risk| QuorumVerdict::LeaderOverlap { by: 1, risk };
     let leader = |risk| QuorumVerdict::LeaderReads { risk };

@@ -1,17 +1,17 @@
 //! The stage says what really happened. `tests/cli` checks the same runs' exports.
 
+use crate::depiction::{CardTone, Depiction, Hue, Mark, Size, StageView};
 use crate::export::Picture;
-use crate::projection::{Selection, View, scene};
+use crate::projection::{Selection, View, depiction};
 use crate::scenario;
-use crate::scene::{CardTone, Hue, Mark, Scene, Size, StageView};
 use crate::tests::scripts::{run, two_keys, two_reads};
 use crate::tests::snapshot;
 use serde_json::{Value, json};
 
-fn scene_of(text: &str, view: StageView) -> Scene {
+fn depiction_of(text: &str, view: StageView) -> Depiction {
     let history = scenario::play(&scenario::parse(text).expect("a run")).history;
     let selection = Selection { key: "x".into(), view, ..Selection::default() };
-    scene(&View { history: &history, time: history.world().now(), selection: &selection })
+    depiction(&View { history: &history, time: history.world().now(), selection: &selection })
 }
 
 #[test]
@@ -19,14 +19,14 @@ fn a_read_with_a_verdict_has_the_tone_of_a_warning() {
     for (name, reader) in [("back in time", "Bob"), ("not linearizable", "Carol")] {
         let text = two_reads(reader, "A");
         for view in [StageView::Ring, StageView::Quorum, StageView::Versions] {
-            let scene = scene_of(&text, view);
-            let headline = scene.headline.expect("a headline");
+            let depiction = depiction_of(&text, view);
+            let headline = depiction.headline.expect("a headline");
             assert_eq!(headline.tone, CardTone::Warning, "{name}");
-            assert_eq!(scene.stage.clients[1].tone, CardTone::Warning, "{name}");
+            assert_eq!(depiction.stage.clients[1].tone, CardTone::Warning, "{name}");
             snapshot::sentence(&format!("headlines: {name}"), &headline.text, &["Bob", "old"]);
         }
     }
-    let headline = scene_of(&two_reads("Bob", "B"), StageView::Ring).headline;
+    let headline = depiction_of(&two_reads("Bob", "B"), StageView::Ring).headline;
     assert_eq!(headline.map(|it| it.tone), Some(CardTone::Idle));
 }
 
@@ -35,7 +35,7 @@ fn where_every_node_is_a_replica_the_quorum_view_keeps_the_clusters_order() {
     for nodes in 3..=6 {
         let cluster = json!({"nodes": nodes, "quorum": {"n": nodes, "r": 2, "w": 2}});
         let text = run(&cluster, &[json!({"put": {"key": "x", "value": "1"}})]);
-        let stage = scene_of(&text, StageView::Quorum).stage;
+        let stage = depiction_of(&text, StageView::Quorum).stage;
         assert!(stage.nodes.is_sorted_by_key(|it| it.area.left), "{nodes} nodes");
     }
 }
@@ -49,7 +49,7 @@ fn a_red_arrow_leaves_a_seed_that_a_truncated_clock_no_longer_covers() {
             json!({"get": {"key": "x", "via": "A"}}),
             json!({"put": {"key": "x", "via": "A", "value": "new"}}),
         ];
-        let drawing = scene_of(&run(&cluster, &steps), StageView::Versions).stage.drawing;
+        let drawing = depiction_of(&run(&cluster, &steps), StageView::Versions).stage.drawing;
         let red = drawing.below.iter().chain(&drawing.above).filter(|it| it.hue == Hue::Bad);
         red.flat_map(|it| &it.marks).any(|it| matches!(it, Mark::Path { .. }))
     };
@@ -62,7 +62,7 @@ fn on_the_page_a_headline_about_another_key_names_the_pictures_too() {
     let headline = |key: &str, view| {
         let selection = Selection { key: key.into(), view, ..Selection::default() };
         let view = View { history: &history, time: history.world().now(), selection: &selection };
-        scene(&view).headline.expect("a headline").text
+        depiction(&view).headline.expect("a headline").text
     };
     let own = headline("pears", StageView::Sequence);
     assert!(!own.contains("apples") && headline("apples", StageView::Gossip) == own, "{own}");

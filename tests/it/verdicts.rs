@@ -100,12 +100,12 @@ fn lost_writes_and_returned_items_are_findings_but_siblings_are_not() {
 
 #[test]
 fn a_hint_that_would_lose_saves_no_write() {
-    let (scene, bob) = (include_str!("../../runs/fast-clock.json"), r#"{"at": "100ms", "put""#);
-    let with_dead_node = scene
+    let (depiction, bob) = (include_str!("../../runs/fast-clock.json"), r#"{"at": "100ms", "put""#);
+    let with_dead_node = depiction
         .replace(bob, &format!(r#"{{"at": "90ms", "crash": "A"}}, {bob}"#))
         .replace(r#"{"run_until": {"op": "put"}}"#, r#"{"advance": "5s"}"#);
     let model = at_end(&with_dead_node);
     assert_eq!(kinds(&model), ["lost-write"]);
-    let question = model.scene().headline.as_ref().and_then(|it| it.question);
+    let question = model.depiction().headline.as_ref().and_then(|it| it.question);
     assert_eq!(question, Some(model.verdicts()[0].question));
 }

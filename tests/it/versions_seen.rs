@@ -5,6 +5,10 @@ mod graph;
 
 use crate::check::judge;
 use crate::check::staleness::missed_by;
+use crate::depiction::{
+    Activity, Agreement, ClockEntry, Depiction, NodeState, Replaces, Sibling, VersionClock,
+    VersionGlyph,
+};
 use crate::dynamo::clock::{Dot, VectorClock};
 use crate::dynamo::ids::{Key, NodeId, OpId};
 use crate::dynamo::message::Outcome;
@@ -15,12 +19,8 @@ use crate::dynamo::reconcile;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::effort;
-use crate::projection::{SceneCache, Selection, View};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::scenario;
-use crate::scene::{
-    Activity, Agreement, ClockEntry, NodeState, Replaces, Scene, Sibling, VersionClock,
-    VersionGlyph,
-};
 use crate::sim::client::OpKind;
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
@@ -45,7 +45,7 @@ struct ShownRun<'a> {
     versions: &'a Known,
     /// The result of reconciling the copies on all nodes that are up.
     whole: Option<Rc<Record>>,
-    scene: Scene,
+    depiction: Depiction,
     what: String,
 }
 
@@ -69,7 +69,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
         history.edge_world().names().keys().map(|(name, key)| (Rc::clone(name), key)).collect();
     let initial = |(name, _): &(Rc<str>, Key)| judge::initial(history.commands(), name);
     let initials: Vec<Option<Value>> = names.iter().map(initial).collect();
-    let mut caches: Vec<SceneCache> = names.iter().map(|_| SceneCache::default()).collect();
+    let mut caches: Vec<DepictionCache> = names.iter().map(|_| DepictionCache::default()).collect();
     let mut letters = vec![BTreeMap::new(); names.len()];
     let (mut ledger, mut versions, mut read) = (Ledger::default(), BTreeMap::new(), 0);
     let stride = effort::stride() as u64;
@@ -96,7 +96,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
             }
             let selection = Selection { key: Rc::clone(name), ..Selection::default() };
             let time = history.world().now();
-            let scene = cache.scene(&View { history, time, selection: &selection });
+            let depiction = cache.depiction(&View { history, time, selection: &selection });
             let moment = ShownRun {
                 history,
                 world: history.world(),
@@ -105,7 +105,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
                 key: *key,
                 versions: &versions,
                 whole: whole(history.world(), *key),
-                scene,
+                depiction,
                 what: format!("{file}, step {step}, key {name}"),
             };
             moment.check(seen);
@@ -145,7 +145,7 @@ fn whole(world: &World, key: Key) -> Option<Rc<Record>> {
 
 impl ShownRun<'_> {
     fn check(&self, seen: &mut BTreeSet<&'static str>) {
-        let panel = &self.scene.versions;
+        let panel = &self.depiction.versions;
         if self.copies().iter().any(|copy| copy.crdt.is_some()) {
             return assert!(
                 panel.versions.is_empty(),
@@ -205,9 +205,9 @@ impl ShownRun<'_> {
     }
 
     fn check_clients(&self, seen: &mut BTreeSet<&'static str>) {
-        let ShownRun { what, world, ledger, key, scene, .. } = self;
-        for (client, card) in world.clients().iter().zip(&scene.clients) {
-            assert_eq!(card.key, scene.versions.key, "{what}");
+        let ShownRun { what, world, ledger, key, depiction, .. } = self;
+        for (client, card) in world.clients().iter().zip(&depiction.clients) {
+            assert_eq!(card.key, depiction.versions.key, "{what}");
             if !world.cluster().policy.has_leaders() {
                 assert_eq!(card.context, entries(world.names(), &client.context(key.id)), "{what}");
             }
@@ -269,13 +269,13 @@ impl ShownRun<'_> {
     }
 
     fn check_offsets(&self, seen: &mut BTreeSet<&'static str>) {
-        let ShownRun { what, world, scene, .. } = self;
-        for (host, glyph) in world.hosts().iter().zip(scene.stage.nodes.iter()) {
+        let ShownRun { what, world, depiction, .. } = self;
+        for (host, glyph) in world.hosts().iter().zip(depiction.stage.nodes.iter()) {
             let offset_us = host.node.skew_us() + self.drifted_us(host.node.id());
             assert_eq!(glyph.offset_us, offset_us, "{what}");
             seen.extend((glyph.offset_us != 0).then_some("offset"));
         }
-        let cards = scene.clients.iter().zip(scene.stage.clients.iter());
+        let cards = depiction.clients.iter().zip(depiction.stage.clients.iter());
         for (client, (card, glyph)) in world.clients().iter().zip(cards) {
             assert_eq!(
                 (card.offset_us, glyph.offset_us),
@@ -286,8 +286,8 @@ impl ShownRun<'_> {
     }
 
     fn check_rows(&self, _: &mut BTreeSet<&'static str>) {
-        let ShownRun { what, world, key, scene, .. } = self;
-        let panel = &scene.replicas;
+        let ShownRun { what, world, key, depiction, .. } = self;
+        let panel = &depiction.replicas;
         let holds_nothing = panel.rows.iter().all(|row| row.siblings.is_empty());
         // A stand-in may have a version that no primary has.
         let mut primaries = panel.rows.iter().filter(|row| row.stands_in_for.is_none());
@@ -326,7 +326,7 @@ fn entries(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
         actor: shown_name(names, entry.actor),
         color: match entry.actor {
             crate::dynamo::clock::Actor::Node(node, _) => {
-                Some(crate::scene::NodeColor(u8::try_from(node.0 % 8).unwrap_or(0)))
+                Some(crate::depiction::NodeColor(u8::try_from(node.0 % 8).unwrap_or(0)))
             }
             _ => None,
         },

@@ -1,10 +1,10 @@
 //! The Versions view fits every stage, stays still, and compares the versions that the user picks.
 
 use crate::app::Model;
+use crate::depiction::{Label, Size, Stage, StageAction, StageNeeds, StageView};
 use crate::effort;
-use crate::projection::{SceneCache, Selection, View, scene};
+use crate::projection::{DepictionCache, Selection, View, depiction};
 use crate::scenario;
-use crate::scene::{Label, Size, Stage, StageAction, StageNeeds, StageView};
 use crate::sim::history::{Cursor, History};
 use crate::tests::it::app_lessons::{onward, open, watch};
 use crate::tests::it::stage_boxes::{STAGES, faults, texts};
@@ -37,7 +37,7 @@ fn selections(history: &History) -> Vec<Selection> {
 }
 
 fn stage(history: &History, selection: &Selection) -> Stage {
-    scene(&View { history, time: history.world().now(), selection }).stage
+    depiction(&View { history, time: history.world().now(), selection }).stage
 }
 
 fn labels(stage: &Stage) -> Vec<&Label> {
@@ -72,13 +72,13 @@ fn a_sample_of_runs_fits_every_stage() {
     for path in effort::thinned(files().step_by(12).chain(files_of("runs")), 20) {
         let mut history = play(&read(&path));
         let (edge, selections) = (history.edge().0, selections(&history));
-        let mut caches: Vec<SceneCache> =
-            selections.iter().map(|_| SceneCache::default()).collect();
+        let mut caches: Vec<DepictionCache> =
+            selections.iter().map(|_| DepictionCache::default()).collect();
         for step in (0..=8).map(|part| edge * part / 8) {
             history.seek(Cursor(step));
             for (selection, cache) in selections.iter().zip(&mut caches) {
                 let view = View { history: &history, time: history.world().now(), selection };
-                for fault in all_faults(&cache.scene(&view).stage, selection) {
+                for fault in all_faults(&cache.depiction(&view).stage, selection) {
                     found.insert(fault, format!("{path:?} at {step} on {:?}", selection.stage));
                 }
             }
@@ -175,11 +175,11 @@ fn around_answer(lesson: &str, step: usize) -> [String; 2] {
     let mut model = Model::new();
     open(&mut model, &format!("lesson={lesson}&step={step}"));
     watch(&mut model);
-    let before = model.scene().stage.drawing.description.to_string();
+    let before = model.depiction().stage.drawing.description.to_string();
     // The first press only asks for a guess.
     onward(&mut model);
     onward(&mut model);
-    [before, model.scene().stage.drawing.description.to_string()]
+    [before, model.depiction().stage.drawing.description.to_string()]
 }
 
 #[test]

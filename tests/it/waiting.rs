@@ -30,13 +30,13 @@ fn an_action_after_an_idle_hour_happens_at_the_new_time() {
 fn the_hint_window_can_be_waited_for() {
     let mut model = Model::new();
     update(&mut model, FileMsg::ChoosePreset("cassandra"));
-    let replica = model.scene().stage.nodes.iter().position(|node| node.replica == Some(1));
+    let replica = model.depiction().stage.nodes.iter().position(|node| node.replica == Some(1));
     let replica = u16::try_from(replica.expect("the key has replicas")).expect("few nodes");
     wait(&mut model, MINUTE);
     update(&mut model, ClusterMsg::Crash(replica));
     wait(&mut model, MINUTE);
     let (kept, refused) = (log::hint_kept("*", "*", "*"), log::hint_refused("*", "*", "*"));
-    let tells = |model: &Model, what: &str| count_lines(&model.scene().account, what) > 0;
+    let tells = |model: &Model, what: &str| count_lines(&model.depiction().account, what) > 0;
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     wait(&mut model, HOUR);
     assert!(tells(&model, &kept) && !tells(&model, &refused));

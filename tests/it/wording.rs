@@ -1,7 +1,7 @@
 //! Helpers for checking messages without depending on their wording.
 
+use crate::depiction::LogLine;
 use crate::scenario::Problem;
-use crate::scene::LogLine;
 use crate::tests::snapshot;
 
 /// Counts the lines that match `template`: a sentence from `text`, with `*` for any name.

@@ -1,12 +1,12 @@
 //! Clients that ask the replicas themselves, judged from the messages alone.
 
+use crate::depiction::StageView;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::effort;
 use crate::lab::swarm;
-use crate::projection::{SceneCache, Selection, View};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::scenario::{self, Played};
-use crate::scene::StageView;
 use crate::sim::history::Cursor;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::random::{Stream, StreamPurpose};
@@ -207,16 +207,17 @@ fn every_view_draws_random_runs_and_no_client_becomes_a_node() {
     for seed in 0..effort::small_or(4, 20) {
         let mut history = swarm::history_of(FIRST_SEED + seed);
         let key = Rc::clone(history.world().names().keys().next().expect("a key").0);
-        let mut cache = SceneCache::default();
+        let mut cache = DepictionCache::default();
         let end = history.edge().0;
         for cursor in (0..=end).step_by(1 + end as usize / 40) {
             history.seek(Cursor(cursor));
             for view in VIEWS {
                 let selection = Selection { key: Rc::clone(&key), view, ..Selection::default() };
                 let time = history.world().now();
-                let scene = cache.scene(&View { history: &history, time, selection: &selection });
+                let depiction =
+                    cache.depiction(&View { history: &history, time, selection: &selection });
                 assert!(
-                    scene.stage.nodes.len() <= history.world().hosts().len(),
+                    depiction.stage.nodes.len() <= history.world().hosts().len(),
                     "{seed} {view:?}"
                 );
             }

@@ -9,6 +9,6 @@ impl Page {
     /// Opens a link, builds its picture, and returns the picture's description.
     pub fn open(&mut self, link: &str) -> String {
         update(&mut self.0, FileMsg::OpenText(link.to_owned()));
-        self.0.scene().stage.drawing.description.to_string()
+        self.0.depiction().stage.drawing.description.to_string()
     }
 }

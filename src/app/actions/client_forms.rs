@@ -4,12 +4,12 @@ use crate::app::MergeChoice;
 use crate::app::document::Document;
 use crate::app::mode::Mode;
 use crate::app::state::editor::Editor;
+use crate::depiction::conditions::{next_condition, seat_number};
 use crate::dynamo::crdt::DataType;
 use crate::dynamo::intent::Condition;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
-use crate::projection::{SceneCache, Selection};
-use crate::scene::conditions::{next_condition, seat_number};
+use crate::projection::{DepictionCache, Selection};
 use crate::sim::command::WriteContext;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ pub(crate) struct ClientForms<'a> {
     pub(in crate::app) mode: &'a Mode,
     pub(in crate::app) editor: &'a Editor,
     pub(in crate::app) selection: &'a Selection,
-    pub(in crate::app) cache: &'a RefCell<SceneCache>,
+    pub(in crate::app) cache: &'a RefCell<DepictionCache>,
 }
 
 impl ClientForms<'_> {

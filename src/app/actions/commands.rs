@@ -19,14 +19,14 @@ use crate::app::state::steps::Steps;
 use crate::app::time_travel::motion::Motion;
 use crate::app::time_travel::play::RunPlayer;
 use crate::app::time_travel::travel::Reviser;
+use crate::depiction::RepairChoice;
+use crate::depiction::StageView;
+use crate::depiction::conditions::CrashAt;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::dynamo::quorum::plan::Replica;
 use crate::limits::KEYS_MAX;
 use crate::projection::Selection;
-use crate::scene::RepairChoice;
-use crate::scene::StageView;
-use crate::scene::conditions::CrashAt;
 use crate::sim::command::Command;
 use crate::sim::world::{Health, Host};
 use crate::text::log;
@@ -62,7 +62,7 @@ impl Commander<'_> {
 
     pub(in crate::app) fn motion(&self) -> Motion<'_> {
         let Self { document, mode, selection, playback, caches, .. } = self;
-        Motion { document, mode, selection, playback, cache: &caches.scene }
+        Motion { document, mode, selection, playback, cache: &caches.depiction }
     }
 
     pub(in crate::app) fn editing(&self) -> Editing<'_> {
@@ -71,7 +71,7 @@ impl Commander<'_> {
 
     pub(super) fn forms(&self) -> ClientForms<'_> {
         let Self { document, mode, editor, selection, caches, .. } = self;
-        ClientForms { document, mode, editor, selection, cache: &caches.scene }
+        ClientForms { document, mode, editor, selection, cache: &caches.depiction }
     }
 
     pub(in crate::app) fn choose_pair(&mut self, pair: [u16; 2]) {

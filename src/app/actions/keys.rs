@@ -2,8 +2,8 @@
 
 use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
+use crate::depiction::KeysChoice;
 use crate::limits::NODES_MAX;
-use crate::scene::KeysChoice;
 use crate::sim::preview::Members;
 use crate::sim::world::World;
 use std::ops::RangeInclusive;

@@ -3,7 +3,7 @@
 use crate::app::actions::commands::Commander;
 use crate::app::actions::faults::{Operator, endpoint};
 use crate::app::form_edit::{read_delay, read_share};
-use crate::scene::{End, LinkChange};
+use crate::depiction::{End, LinkChange};
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::latency::Latency;

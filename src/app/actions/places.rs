@@ -1,9 +1,9 @@
 //! The commands that act on all nodes of one rack or data center.
 
 use crate::app::actions::faults::Operator;
+use crate::depiction::{Place, PlaceAction};
 use crate::dynamo::ids::Endpoint;
 use crate::projection::nodes_at;
-use crate::scene::{Place, PlaceAction};
 use crate::sim::command::Command;
 use crate::sim::world::Health;
 

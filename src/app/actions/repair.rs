@@ -1,10 +1,10 @@
 //! Handles the Repair view's controls: picks two replicas, pins a hash, and changes or wipes a key.
 
 use crate::app::actions::commands::Commander;
+use crate::depiction::ShownTrees;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
-use crate::scene::ShownTrees;
 use crate::sim::command::{ClientOp, Command, WriteContext};
 use std::rc::Rc;
 

@@ -3,9 +3,9 @@
 use crate::app::actions::commands::Commander;
 use crate::app::{ClientMsg, Draft, Tone};
 use crate::checked::narrow;
+use crate::depiction::{KeyForm, ValueKind};
 use crate::dynamo::crdt::{DataType, Update};
 use crate::limits::NAME_BYTES_MAX;
-use crate::scene::{KeyForm, ValueKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::text::log;
 use crate::text::page::merging::{ITEMS, key_name};
@@ -74,8 +74,11 @@ impl Commander<'_> {
     /// a plain key.
     pub(super) fn put_update(&mut self, client: u16) -> Option<bool> {
         let draft = Rc::clone(self.editor.draft(client)?);
-        let form =
-            self.caches.scene.borrow_mut().key_form(self.document.history(), client, &draft.key);
+        let form = self.caches.depiction.borrow_mut().key_form(
+            self.document.history(),
+            client,
+            &draft.key,
+        );
         let update = match (draft.data_type(&form), draft.item.trim()) {
             (DataType::Plain, _) => return None,
             (DataType::Counter, _) => Update::Increment(1),

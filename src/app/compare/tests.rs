@@ -1,5 +1,5 @@
 use crate::app::{BranchMsg, ClusterMsg, CompareMsg, FileMsg, Model, Panel, update};
-use crate::scene::SettingsTable;
+use crate::depiction::SettingsTable;
 use crate::text::page::workbench::{FOLLOWERS_CAN_LAG, RIAK_LOWERS_DW};
 use std::rc::Rc;
 
@@ -28,7 +28,7 @@ fn a_cell_sets_r_and_w_and_only_other_changes_outdate_the_table() {
     update(&mut model, CompareMsg::Start);
     assert_eq!((model.run().panel(), model.current_cell()), (Panel::Compare, Some(4)));
     update(&mut model, CompareMsg::Use(2));
-    let quorum = &model.scene().quorum;
+    let quorum = &model.depiction().quorum;
     assert_eq!((quorum.r, quorum.w, model.current_cell()), (1, 3, Some(2)));
     assert!(!model.is_table_outdated());
     for change in [ClusterMsg::Crash(1), ClusterMsg::SetQuorum { n: 4, r: 1, w: 3 }] {

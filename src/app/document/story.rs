@@ -3,11 +3,11 @@
 use super::Document;
 use crate::app::document::editions::KeptStory;
 use crate::app::state::header::{Header, Reader};
+use crate::depiction::Lock;
 use crate::notation::TypedText;
-use crate::projection::SceneCache;
+use crate::projection::DepictionCache;
 use crate::question::Solver;
 use crate::scenario::CommandLog;
-use crate::scene::Lock;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::story::{Author, EVENTS_MAX, PlayedStory, STEPS_MAX, StepId};
@@ -64,7 +64,7 @@ impl Document {
     /// Calls `read` with the run, its story, and its ledger from `cache`.
     pub(in crate::app) fn solved<T>(
         &self,
-        cache: &RefCell<SceneCache>,
+        cache: &RefCell<DepictionCache>,
         read: impl FnOnce(&Solver<'_>) -> T,
     ) -> T {
         let (run, played) = (&self.history, self.story());

@@ -3,10 +3,10 @@
 use super::Description;
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::findings::lost_requests;
+use crate::depiction::OldArrival;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::Policy;
 use crate::projection::headline::Highlight;
-use crate::scene::OldArrival;
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::story::{PlayedRun, PlayedStory, StepId};

@@ -1,7 +1,7 @@
 //! The form for setting a rule on one link.
 
 use crate::app::ClusterMsg;
-use crate::scene::{LinkChange, NamedEnd};
+use crate::depiction::{LinkChange, NamedEnd};
 
 /// The input of the form that changes a network link. `from` and `to` index the list of endpoints.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The partition form: group assignments and their validation.
 
 use crate::app::ClusterMsg;
-use crate::scene::{End, PartitionPanel, PartitionProblem, StandingGroup};
+use crate::depiction::{End, PartitionPanel, PartitionProblem, StandingGroup};
 use std::collections::BTreeMap;
 
 /// The form's input. Unassigned endpoints belong to the first group.
@@ -129,7 +129,7 @@ fn is_apart(panel: &PartitionPanel, from: End, to: End) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::NamedEnd;
+    use crate::depiction::NamedEnd;
     use std::rc::Rc;
 
     fn named(end: End) -> NamedEnd {

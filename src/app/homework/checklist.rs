@@ -8,12 +8,12 @@ use crate::app::mode::Mode;
 use crate::app::outbox::{Outbox, Refusal};
 use crate::app::{Keep, Request};
 use crate::checked::narrow;
+use crate::depiction::{Onward, PracticeKind};
 use crate::homework::assignment::Assignment;
 use crate::homework::exercises;
 use crate::homework::practice::Exercise;
 use crate::homework::work::{Answers, Attempt, HandIn, Work};
 use crate::lesson::{Act, NarratedStep};
-use crate::scene::{Onward, PracticeKind};
 use crate::sim::world::World;
 use crate::text::page::homework as words;
 

@@ -5,6 +5,7 @@ use crate::app::Model;
 use crate::app::lessons::state::open::{OpenLesson, Part};
 use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
+use crate::depiction::{AnswerForm, Depiction, Extras, LessonCard, LessonPart, Size};
 use crate::export;
 use crate::homework::assignment::Assignment;
 use crate::homework::exercises;
@@ -14,7 +15,6 @@ use crate::homework::problem::{Given, Medium, Posed, StoryProblem};
 use crate::lesson::Act;
 use crate::projection::{Selection, View};
 use crate::question::Blank;
-use crate::scene::{AnswerForm, Extras, LessonCard, LessonPart, Scene, Size};
 use crate::sim::history::{History, Logged};
 use crate::text::forms::{Context, Style};
 use crate::text::page::{self, homework, paper as words};
@@ -162,16 +162,16 @@ fn steps_since(run: &History, listed: usize) -> Vec<String> {
 /// Draws the open question of `run`, and returns the picture as SVG.
 fn picture(run: &OpenRun, extras: Extras) -> String {
     let selection = Selection { stage: STAGE, ..run.selection.clone() };
-    let mut cache = run.caches.scene.borrow_mut();
+    let mut cache = run.caches.depiction.borrow_mut();
     cache.show(extras);
-    let scene = cache.scene(&View { selection: &selection, ..run.view() });
+    let depiction = cache.depiction(&View { selection: &selection, ..run.view() });
     // The headline would go into the picture's title, and may tell the answer.
-    export::svg(&Scene { headline: None, ..scene })
+    export::svg(&Depiction { headline: None, ..depiction })
 }
 
 fn step_card(model: &Model) -> Option<Rc<LessonCard>> {
     let open = model.run.mode.lesson().filter(|open| matches!(open.part(), Part::Step(_)))?;
-    Some(open.scene(&model.run, &model.lessons).card)
+    Some(open.depiction(&model.run, &model.lessons).card)
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use super::state::Homework;
 use super::task::Task;
+use crate::depiction::ReviewRow;
 use crate::homework::assignment::SetLesson;
 use crate::homework::problem::{Given, Medium, StoryProblem};
 use crate::homework::work::Answers;
@@ -10,7 +11,6 @@ use crate::load::{self, Input};
 use crate::notes::Notes;
 use crate::question::Blank;
 use crate::scenario::{self, Problem};
-use crate::scene::ReviewRow;
 use crate::text::page::problem as words;
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! Names a part of an assignment.
 
-use crate::scene::PracticeKind;
+use crate::depiction::PracticeKind;
 
 /// A lesson or a practice question that a student opens from an assignment's checklist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

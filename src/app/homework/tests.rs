@@ -13,8 +13,8 @@ mod teaching;
 use super::{HomeworkMsg, HomeworkView, PaperQuestion, Submission, Task, TeachingPage};
 use crate::app::Keep;
 use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request, Tab, update};
+use crate::depiction::{AnswerForm, LessonPart, PracticeKind};
 use crate::link;
-use crate::scene::{AnswerForm, LessonPart, PracticeKind};
 use crate::text::page::paper::{MERGE, SYSTEMS, TERMS};
 use serde_json::{Value, json};
 

@@ -5,10 +5,10 @@ use super::plan::LecturePlan;
 use crate::app::examples::LECTURE;
 use crate::app::{FileMsg, Model, ViewMsg, update};
 use crate::checked::ExpectOrDefault;
+use crate::depiction::{Extras, HistoryFocus, Size, StageNeeds};
 use crate::export::{self, Look};
 use crate::projection::headline::{Medium, Occasion};
-use crate::projection::{SceneCache, Selection, View};
-use crate::scene::{Extras, HistoryFocus, Size, StageNeeds};
+use crate::projection::{DepictionCache, Selection, View};
 use serde::Serialize;
 
 /// The picture sizes for posters, each with its minimum font size. The first is for an upright phone, and the second for a
@@ -81,18 +81,18 @@ impl PosterPicture {
         };
         let extras = model.extras();
         let history = HistoryFocus { is_editable: false, ..extras.history.clone() };
-        let mut cache = SceneCache::default();
+        let mut cache = DepictionCache::default();
         cache.show(Extras {
             history,
             values: model.values(),
-            purpose: crate::scene::Purpose::Poster,
+            purpose: crate::depiction::Purpose::Poster,
             ..extras
         });
         let view = View { selection: &selection, ..model.run.view() };
-        let scene =
-            cache.scene_for(&view, Occasion { medium: Medium::Poster, ..Occasion::default() });
+        let depiction =
+            cache.depiction_for(&view, Occasion { medium: Medium::Poster, ..Occasion::default() });
         let [light, dark] =
-            [Look::White, Look::Black].map(|look| export::transparent(&scene, look));
+            [Look::White, Look::Black].map(|look| export::transparent(&depiction, look));
         Self {
             view: selection.view.name(),
             width: light.size.width / 10,

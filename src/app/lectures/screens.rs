@@ -1,9 +1,9 @@
 //! What the class sees of a teacher's story between two presses: its stops, its results and its answers.
 
+use crate::depiction::{StageView, Withheld};
 use crate::question::{Review, Solver, StoryMeasure};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{LineLabel, TeacherLine};
-use crate::scene::{StageView, Withheld};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::story::{PlayedStory, Stop};

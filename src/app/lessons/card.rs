@@ -1,4 +1,4 @@
-//! Builds a lesson's scene: its card, its highlights and its review.
+//! Builds a lesson's depiction: its card, its highlights and its review.
 
 use super::state::Lessons;
 use super::state::board::PuzzleStatus;
@@ -6,6 +6,12 @@ use super::state::open::{Answered, OpenLesson, Part, ScriptState};
 use super::state::phase::{Phase, Quiz};
 use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
+use crate::depiction::LessonReview;
+use crate::depiction::ReviewRow;
+use crate::depiction::{
+    HandsRow, Invitation, LessonCard, LessonDepiction, LessonEnd, LessonPart, Pad, PuzzleCard,
+    Reveal, TaskCard, ValueKind,
+};
 use crate::dynamo::ids::NodeId;
 use crate::homework::answer_key::AnswerKey;
 use crate::homework::spoken::spoken;
@@ -13,21 +19,14 @@ use crate::lesson::Answer;
 use crate::lesson::{Act, Missing, NarratedStep, Press, Text};
 use crate::scenario::ScriptMoment;
 use crate::scenario::format::MoveWord;
-use crate::scene::LessonReview;
-use crate::scene::ReviewRow;
-use crate::scene::{
-    HandsRow, Invitation, LessonCard, LessonEnd, LessonPart, LessonScene, Pad, PuzzleCard, Reveal,
-    TaskCard, ValueKind,
-};
 use crate::sim::history::History;
 use crate::sim::world::World;
-use crate::text::page::lesson as words;
-use crate::text::page::lesson_list::SOLUTION_GIVEN;
+use crate::text::page::{lesson as words, lesson_list};
 use crate::time::SimTime;
 use std::rc::Rc;
 
 impl OpenLesson {
-    pub(in crate::app) fn scene(&self, run: &OpenRun, lessons: &Lessons) -> LessonScene {
+    pub(in crate::app) fn depiction(&self, run: &OpenRun, lessons: &Lessons) -> LessonDepiction {
         let (history, time) = (run.document.history(), run.document.time());
         let moment = self.described_moment(history, time);
         let fill = |text: &Text| Rc::from(text.fill(&moment));
@@ -84,7 +83,7 @@ impl OpenLesson {
         let is_review = self.phase.review().is_some();
         let uses = if is_review { Vec::new() } else { self.panels.clone() };
         let panel = if is_review { None } else { self.panel.or(self.panels.first().copied()) };
-        LessonScene {
+        LessonDepiction {
             card: Rc::new(card),
             light,
             passing: if run.is_moving() { run.playback.pace.caption(time) } else { None },
@@ -365,8 +364,8 @@ impl OpenLesson {
 fn retired_puzzle(at: usize) -> ReviewRow {
     ReviewRow {
         step: narrow(at + 1),
-        asks: words::PUZZLE.into(),
-        said: Some(words::SOLUTION_GIVEN.into()),
+        asks: lesson_list::PUZZLE.into(),
+        said: Some(lesson_list::SOLUTION_GIVEN.into()),
         was: Rc::default(),
         is_right: None,
     }

@@ -1,7 +1,7 @@
 //! The lesson catalog and the learner's progress.
 
+use crate::depiction::{LessonList, LessonProgress, LessonRow};
 use crate::scenario::json;
-use crate::scene::{LessonList, LessonProgress, LessonRow};
 use crate::text::page::lesson as words;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

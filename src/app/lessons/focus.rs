@@ -2,11 +2,11 @@
 
 use super::state::open::{OpenLesson, Part};
 use crate::checked::narrow;
+use crate::depiction::{Focus, Omissions, Omit};
 use crate::dynamo::ids::OpId;
 use crate::lesson::{Act, Look};
 use crate::scenario::Script;
 use crate::scenario::format::ShowWord;
-use crate::scene::{Focus, Omissions, Omit};
 use crate::sim::history::History;
 
 impl OpenLesson {

@@ -3,9 +3,9 @@
 
 use super::panels::panel;
 use super::state::open::{OpenLesson, Part};
+use crate::depiction::{LessonPanel, LessonPart, Reveal, Spotlight, TaskCard};
 use crate::lesson::{Answer, Look};
 use crate::scenario::format::OutcomeWord;
-use crate::scene::{LessonPanel, LessonPart, Reveal, Spotlight, TaskCard};
 use crate::sim::client::OpKind;
 use crate::sim::history::History;
 use crate::time::SimTime;

@@ -2,10 +2,10 @@
 
 use super::state::offer::{Offer, bit, rule_bit};
 use super::state::open::{OpenLesson, Part};
+use crate::depiction::{Chart, StageView};
 use crate::dynamo::policy::Knob;
 use crate::lesson::{Act, NarratedStep, Rule};
 use crate::scenario::format::{MoveWord, ShowWord};
-use crate::scene::{Chart, StageView};
 
 impl OpenLesson {
     /// Returns the kinds of move that this part allows, or `None` if it allows all.

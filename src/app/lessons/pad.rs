@@ -1,10 +1,10 @@
 //! Chooses the buttons of a puzzle or a task. The author's own attempts show which ones it needs.
 
 use super::state::open::{OpenLesson, Part};
+use crate::depiction::{Pad, PadButton, StageView};
 use crate::lesson::{Act, NarratedStep};
 use crate::scenario::Script;
 use crate::scenario::format::MoveWord;
-use crate::scene::{Pad, PadButton, StageView};
 use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
 use crate::sort::Sorted;
 use std::rc::Rc;

@@ -1,10 +1,10 @@
 //! Chooses the panels for a lesson step. Most steps need none, and only one is open at a time.
 
 use super::state::open::{OpenLesson, Part};
+use crate::depiction::LessonPanel;
 use crate::dynamo::policy::Policy;
 use crate::lesson::{Act, LessonRun, Look, NarratedStep, move_of};
 use crate::scenario::format::MoveWord;
-use crate::scene::LessonPanel;
 use crate::sim::command::Command;
 use crate::sim::world::World;
 use crate::sort::Sorted;

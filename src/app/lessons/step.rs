@@ -13,9 +13,9 @@ use crate::app::state::notices::Topic;
 use crate::app::time_travel::play::RunPlayer;
 use crate::app::{LessonMsg, Request, StepsMsg};
 use crate::checked::saturate;
+use crate::depiction::{Onward, PracticeKind};
 use crate::homework::practice::Exercise;
 use crate::lesson::{Act, LessonRun};
-use crate::scene::{Onward, PracticeKind};
 use std::rc::Rc;
 
 /// Where the learner goes when they leave the open lesson.

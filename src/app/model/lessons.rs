@@ -13,11 +13,11 @@ use crate::app::outbox::Refusal;
 use crate::app::state::notices::Topic;
 
 use crate::app::{LessonMsg, Model, PracticeMsg, Request, Tone};
+use crate::depiction::{LessonDepiction, LessonList, PracticeKind};
 use crate::homework::library::LoadFailure;
 use crate::homework::practice::Exercise;
 use crate::homework::receipt::Receipt;
 use crate::link;
-use crate::scene::{LessonList, LessonScene, PracticeKind};
 use crate::text::page::{lecture as lecture_words, lesson as lesson_words};
 use crate::text::{self, log};
 use std::rc::Rc;
@@ -52,11 +52,13 @@ impl Model {
         self.lessons.tab == Tab::Lessons && !self.is_in_lesson()
     }
 
-    /// Returns the active lesson's scene, if any.
-    pub fn lesson(&self) -> Option<Rc<LessonScene>> {
+    /// Returns the active lesson's depiction, if any.
+    pub fn lesson(&self) -> Option<Rc<LessonDepiction>> {
         let open = self.run.mode.lesson()?;
         let mut drawn = self.run.caches.drawn_lesson.borrow_mut();
-        Some(Rc::clone(drawn.get_or_insert_with(|| Rc::new(open.scene(&self.run, &self.lessons)))))
+        Some(Rc::clone(
+            drawn.get_or_insert_with(|| Rc::new(open.depiction(&self.run, &self.lessons))),
+        ))
     }
 
     pub(crate) fn has_inactive_lesson(&self) -> bool {

@@ -8,11 +8,11 @@ use crate::app::state::notices::Topic;
 use crate::app::state::other_system::OtherSystem;
 use crate::app::state::run::played;
 use crate::app::{Model, Panel, Tone};
+use crate::depiction::{Places, StageView, ValueKind};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{KEYSPACE_PRESET, Placement, Policy};
 use crate::scenario::format::Nodes;
 use crate::scenario::{self, NewCluster, Scenario};
-use crate::scene::{Places, StageView, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::preview::Placed;
@@ -234,7 +234,8 @@ impl Model {
 
     /// Makes the replay on another system the current run.
     pub(in crate::app) fn continue_on_other_system(&mut self) -> bool {
-        let Some(it) = self.run.overlays.other_system.take_if(|it| it.sides.scene.is_some()) else {
+        let Some(it) = self.run.overlays.other_system.take_if(|it| it.sides.depiction.is_some())
+        else {
             return false;
         };
         let OtherSystem { presets: [_, preset], scenario, sides, .. } = *it;

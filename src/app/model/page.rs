@@ -12,12 +12,12 @@ use crate::app::time_travel::branches::branch_panel;
 use crate::app::verdicts::VerdictLine;
 use crate::app::{Draft, Model, Notice, verdicts};
 use crate::check::risks::Risk;
-use crate::dynamo::policy::Knob;
-use crate::projection::headline::{Highlight, Occasion};
-use crate::scene::{
-    BranchPanel, Extras, FirstMinuteScene, Scene, ShownTrees, StageView, SystemPanel,
+use crate::depiction::{
+    BranchPanel, Depiction, Extras, FirstMinuteDepiction, ShownTrees, StageView, SystemPanel,
     TimelineOverlay, ValueKind,
 };
+use crate::dynamo::policy::Knob;
+use crate::projection::headline::{Highlight, Occasion};
 use std::rc::Rc;
 
 impl Model {
@@ -29,14 +29,14 @@ impl Model {
         &self.run.document
     }
 
-    /// Returns the current scene, computed at most once per update.
-    pub fn scene(&self) -> Rc<Scene> {
+    /// Returns the current depiction, computed at most once per update.
+    pub fn depiction(&self) -> Rc<Depiction> {
         let mut drawn = self.run.caches.drawn.borrow_mut();
         Rc::clone(drawn.get_or_insert_with(|| {
             let view = self.run.view();
-            self.run.caches.scene.borrow_mut().show(self.extras());
+            self.run.caches.depiction.borrow_mut().show(self.extras());
             let occasion = self.occasion();
-            Rc::new(self.run.caches.scene.borrow_mut().scene_for(&view, occasion))
+            Rc::new(self.run.caches.depiction.borrow_mut().depiction_for(&view, occasion))
         }))
     }
 
@@ -94,20 +94,20 @@ impl Model {
         extras
     }
 
-    /// Returns the stage for the first-minute intro, without computing a scene's panels.
+    /// Returns the stage for the first-minute intro, without computing a depiction's panels.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn stage(&self) -> crate::scene::Stage {
+    pub(crate) fn stage(&self) -> crate::depiction::Stage {
         let view = self.run.view();
         // The first put is only setup.
-        let focus = crate::scene::Focus { earlier_requests: 1, ..Default::default() };
-        let mut cache = self.run.caches.scene.borrow_mut();
+        let focus = crate::depiction::Focus { earlier_requests: 1, ..Default::default() };
+        let mut cache = self.run.caches.depiction.borrow_mut();
         cache.show(Extras { focus, ..Extras::default() });
         cache.stage(&view)
     }
 
     /// Returns the text and highlights of the first-minute intro, while it's showing.
-    pub(crate) fn first_minute(&self) -> Option<FirstMinuteScene> {
-        self.run.mode.first_minute()?.scene(self.run.document.world())
+    pub(crate) fn first_minute(&self) -> Option<FirstMinuteDepiction> {
+        self.run.mode.first_minute()?.depiction(self.run.document.world())
     }
 
     pub(crate) fn is_in_first_minute(&self) -> bool {
@@ -175,15 +175,15 @@ impl Model {
     }
 
     pub(crate) fn verdicts(&self) -> Vec<VerdictLine> {
-        verdicts::newest(&self.run, &self.scene())
+        verdicts::newest(&self.run, &self.depiction())
     }
 
     pub(crate) fn repair_offer(&self) -> Option<RepairOffer> {
-        RepairOffer::of(&self.scene(), &self.run.document)
+        RepairOffer::of(&self.depiction(), &self.run.document)
     }
 
     pub(crate) fn timeline_overlay(&self, is_main_view: bool) -> Rc<TimelineOverlay> {
-        self.run.timeline.overlay(&self.run, &self.scene().timeline, is_main_view)
+        self.run.timeline.overlay(&self.run, &self.depiction().timeline, is_main_view)
     }
 
     pub(crate) fn own_ring(&self) -> OwnRingCard {
@@ -215,6 +215,6 @@ impl Model {
             return None;
         }
         self.run.refresh();
-        self.scene().stage.drawing.trees.clone()
+        self.depiction().stage.drawing.trees.clone()
     }
 }

@@ -3,10 +3,10 @@
 #[cfg(any(target_arch = "wasm32", test))]
 use crate::app::actions::faults::{endpoint, skew};
 use crate::app::forms::partition::Sides;
+use crate::depiction::{Chance, Classic, End, LinkChange, Route};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{Chance, Classic, End, LinkChange, Route};
 use crate::sim::command::Command;
 use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
@@ -42,7 +42,7 @@ pub enum ClusterMsg {
     /// Isolates these nodes from all other nodes and all clients.
     CutOff(Vec<u16>),
     /// Kills, restarts or cuts off a whole rack or data center.
-    AtPlace(crate::scene::PlaceAction),
+    AtPlace(crate::depiction::PlaceAction),
     /// Runs anti-entropy between a node and a peer.
     Compare {
         node: u16,
@@ -107,7 +107,7 @@ pub enum ClusterMsg {
     RestartAll,
     /// Partitions the network into two sides that the page chooses.
     Split,
-    CrashAt(crate::scene::conditions::CrashAt),
+    CrashAt(crate::depiction::conditions::CrashAt),
 }
 
 impl From<Command> for ClusterMsg {
@@ -116,7 +116,7 @@ impl From<Command> for ClusterMsg {
     }
 }
 
-/// The commands that components send. A component knows nodes and clients only by the numbers in a scene.
+/// The commands that components send. A component knows nodes and clients only by the numbers in a depiction.
 impl ClusterMsg {
     pub(crate) fn restart(node: u16) -> Self {
         Command::Restart(vec![NodeId(node)]).into()

@@ -12,7 +12,7 @@ pub enum FileMsg {
     /// Starts a new run with this preset and the same nodes, clients and network.
     ChoosePreset(&'static str),
     /// Starts a new run of Cassandra with these racks and data centers.
-    ChoosePlaces(crate::scene::Places),
+    ChoosePlaces(crate::depiction::Places),
     /// Starts a new run with this cluster.
     BuildCluster(ClusterDraft),
     /// Starts an empty run with the current policy.

@@ -3,10 +3,10 @@
 use super::teach::TeachMsg;
 use crate::app::homework::state::Sheet;
 use crate::app::homework::task::Task;
+use crate::depiction::PracticeKind;
 use crate::homework::gradebook::Choices;
 use crate::homework::inbox::Submission;
 use crate::lesson::Answer;
-use crate::scene::PracticeKind;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum HomeworkMsg {

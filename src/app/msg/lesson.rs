@@ -3,7 +3,7 @@
 use super::homework::HomeworkMsg;
 
 use crate::app::{LessonFile, Tab};
-use crate::scene::LessonPanel;
+use crate::depiction::LessonPanel;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ pub enum PracticeMsg {
     /// Supplies the random number that picks the question if a link has no seed.
     Shuffle(u32),
     /// Opens a question of this kind.
-    Switch(crate::scene::PracticeKind),
+    Switch(crate::depiction::PracticeKind),
     /// The learner tried to open a part of the page that stays closed until they have answered the question.
     Peek,
 }

@@ -1,7 +1,7 @@
 //! Messages that change the view without affecting the run.
 
 use crate::app::Panel;
-use crate::scene::{FlightRole, KeysChoice, Size, StageNeeds, StageView, TreePlace};
+use crate::depiction::{FlightRole, KeysChoice, Size, StageNeeds, StageView, TreePlace};
 use crate::time::SimTime;
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Messages about explanations and their forks.
 
 use super::Msg;
-use crate::scene::{Question, Size, StageNeeds};
+use crate::depiction::{Question, Size, StageNeeds};
 use crate::time::SimTime;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

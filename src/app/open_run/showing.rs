@@ -8,12 +8,12 @@ use crate::app::runs::open::with_values;
 use crate::app::state::panel::Panel;
 use crate::app::{Offer, Playback, Speed, Tone};
 use crate::check::why::Question;
+use crate::depiction::ValueKind;
+use crate::depiction::{FlightRole, Focus, KeysChoice, Prompt, StageView, Withheld};
 use crate::dynamo::ids::NodeId;
 use crate::limits::VIRTUAL_NODES_MAX;
 use crate::link;
 use crate::projection::{View, why};
-use crate::scene::ValueKind;
-use crate::scene::{FlightRole, Focus, KeysChoice, Prompt, StageView, Withheld};
 use crate::sim::history::Cursor;
 use crate::sim::preview::Members;
 use crate::time::SimTime;
@@ -132,7 +132,7 @@ impl OpenRun {
     /// Lists the **Why?** questions that the page offers about this node and the selected key.
     pub(crate) fn prompts(&self, node: u16) -> Vec<Prompt> {
         let world = self.document.world();
-        let mut cache = self.caches.scene.borrow_mut();
+        let mut cache = self.caches.depiction.borrow_mut();
         let key = world.names().key_or_unused(&self.selection.key);
         why::prompts(
             NodeId(node),
@@ -233,7 +233,7 @@ impl OpenRun {
         self.editor.restore(typed, self.document.world(), &mut self.selection);
         self.editor.reassign_coordinators(self.document.history().edge_world());
         self.editor.keep_carts(
-            self.caches.scene.get_mut().ledger(self.document.history()),
+            self.caches.depiction.get_mut().ledger(self.document.history()),
             self.document.world(),
         );
     }

@@ -286,7 +286,7 @@ fn replays_everywhere(model: &Model, name: &Path) {
         }
         let mut it =
             OtherSystem::new(model.header(), run, model.time(), preset, selection).expect(&about);
-        while it.sides.scene.is_none() {
+        while it.sides.depiction.is_none() {
             it.build(run);
         }
         let other = &it.sides.runs[1].history;

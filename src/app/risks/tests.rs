@@ -9,12 +9,12 @@ use crate::app::{
     WhyMsg, update,
 };
 use crate::check::risks::{Fault, Risk, RiskAnswer};
+use crate::depiction::{Size, StageNeeds, StageView, ValueKind};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::{ClientReply, Outcome, RequestBody};
 use crate::dynamo::quorum::level::Level;
 use crate::dynamo::quorum::plan::Replica;
 use crate::effort;
-use crate::scene::{Size, StageNeeds, StageView, ValueKind};
 use crate::sim::history::History;
 use crate::sim::trace::TraceKind;
 use crate::text::page::sequence;
@@ -171,7 +171,7 @@ fn clusters() -> Vec<Value> {
 fn the_example_of_a_vanished_put_ends_under_that_loss() {
     let mut model = page("workbench");
     show(&mut model, Risk::LostWrite);
-    let headline = model.scene().headline.clone().expect("a headline");
+    let headline = model.depiction().headline.clone().expect("a headline");
     let is_loss = matches!(headline.question, Some(crate::check::why::Question::LostWrite(_)));
     assert!(is_loss && !headline.text.starts_with("Stale read"), "{headline:?}");
 }
@@ -199,13 +199,13 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
             );
             let [alone, beside] = PRESENTED.map(|size| {
                 model.resize_stage(size);
-                model.scene().stage.sequence.clone().expect("the Sequence view")
+                model.depiction().stage.sequence.clone().expect("the Sequence view")
             });
             assert_eq!(alone.offset_max, 0, "{case}");
             let is_preset = cluster.get("quorum").is_none();
             assert!(!is_preset || beside.hidden == [0, 0], "{case}");
             if risk == Risk::BackInTime && matches!(answer, RiskAnswer::Yes(..)) {
-                let picture = crate::export::svg(&model.scene());
+                let picture = crate::export::svg(&model.depiction());
                 let marks = [sequence::WENT_BACK, sequence::read(true)[1]];
                 assert!(marks.iter().any(|it| picture.contains(it)), "{case}");
             }
@@ -222,7 +222,7 @@ fn a_phone_shows_the_whole_of_each_example() {
         model.resize_stage(PHONE);
         for &risk in Risk::VARIANTS {
             show(&mut model, risk);
-            let diagram = model.scene().stage.sequence.clone().expect("the Sequence view");
+            let diagram = model.depiction().stage.sequence.clone().expect("the Sequence view");
             assert_eq!((diagram.offset_max, diagram.hidden), (0, [0, 0]), "{risk:?}, {mode}");
         }
     }
@@ -374,7 +374,7 @@ fn every_scene_and_saved_scenario_gets_its_answers() {
 #[test]
 fn a_headline_names_the_stand_in_that_counted() {
     let headline =
-        |model: &Model| model.scene().headline.as_ref().expect("a headline").text.to_string();
+        |model: &Model| model.depiction().headline.as_ref().expect("a headline").text.to_string();
     let mut model = page(&file(&clusters()[0], &json!([])));
     show(&mut model, Risk::StaleRead);
     let ledger = crate::sim::ledger::Ledger::of(model.history().trace());

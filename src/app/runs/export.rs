@@ -1,11 +1,11 @@
 //! Exports the run at the playhead.
 
 use crate::app::{ExportKind, ExportMsg, ExportPreview, ExportSettings, ExportedFile, NeededWidth};
+use crate::depiction::HistoryFocus;
 use crate::export::{
     Content, FORMATS, FigureFile, FigureStyle, FigureWidth, Series, SlideStyle, figure,
 };
 use crate::projection::View;
-use crate::scene::HistoryFocus;
 use crate::text::page::export::file_name;
 use std::rc::Rc;
 

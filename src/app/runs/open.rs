@@ -1,8 +1,8 @@
 //! Tells what a link opens.
 
+use crate::depiction::ValueKind;
 use crate::link::{Opens, TeachingLink};
 use crate::load::{self, FileKind};
-use crate::scene::ValueKind;
 
 /// Gives up the run that is loading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

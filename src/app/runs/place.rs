@@ -11,9 +11,9 @@ use crate::app::outbox::Outbox;
 use crate::app::risks::StoredExample;
 use crate::app::state::header::Header;
 use crate::app::state::run::played;
+use crate::depiction::{StageView, ValueKind};
 use crate::dynamo::ids::OpId;
 use crate::scenario::{self, json};
-use crate::scene::{StageView, ValueKind};
 use crate::sim::history::Cursor;
 use crate::sim::story::Stop;
 use crate::time::SimTime;
@@ -178,8 +178,10 @@ impl Place {
             let world = run.document.world();
             run.editor.restore(&self.drafts, world, &mut run.selection);
             if !run.mode.has_scripted_carts(run.document.history()) {
-                run.editor
-                    .keep_carts(run.caches.scene.get_mut().ledger(run.document.history()), world);
+                run.editor.keep_carts(
+                    run.caches.depiction.get_mut().ledger(run.document.history()),
+                    world,
+                );
             }
             for (client, op) in self.connections {
                 run.editor.await_connection(client, OpId(op));

@@ -1,9 +1,9 @@
 //! What the page has worked out from the open run, and can work out again.
 
 use crate::check::findings::Findings;
+use crate::depiction::{Depiction, LessonDepiction, SystemPanel};
 use crate::dynamo::policy::Policy;
-use crate::projection::SceneCache;
-use crate::scene::{LessonScene, Scene, SystemPanel};
+use crate::projection::DepictionCache;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -19,13 +19,13 @@ pub(in crate::app) enum Replaced {
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Caches {
-    pub scene: RefCell<SceneCache>,
+    pub depiction: RefCell<DepictionCache>,
     pub findings: RefCell<Findings>,
     pub system: RefCell<Option<(Policy, Rc<SystemPanel>)>>,
     /// The picture. The next change clears it.
-    pub drawn: RefCell<Option<Rc<Scene>>>,
+    pub drawn: RefCell<Option<Rc<Depiction>>>,
     /// The card and highlights of a lesson.
-    pub drawn_lesson: RefCell<Option<Rc<LessonScene>>>,
+    pub drawn_lesson: RefCell<Option<Rc<LessonDepiction>>>,
     /// What the panels have yet to let go of. The handlers that replace it can't reach them.
     pub replaced: Option<Replaced>,
 }

@@ -8,12 +8,12 @@ use super::put::WaitingPut;
 use super::steps::Progress;
 use crate::app::Draft;
 use crate::app::state::caches::Caches;
+use crate::depiction::ValueKind;
+use crate::depiction::conditions::seat_number;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
 use crate::projection::Selection;
-use crate::scene::ValueKind;
-use crate::scene::conditions::seat_number;
 use crate::sim::client::{Client, OpKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::fill;
@@ -77,7 +77,7 @@ impl Editor {
 
     /// Gives each client the cart that it holds at the moment on screen.
     pub fn follow_carts(&mut self, run: &History, caches: &mut Caches) {
-        self.follow_run(caches.scene.get_mut().ledger(run), run.world());
+        self.follow_run(caches.depiction.get_mut().ledger(run), run.world());
     }
 
     pub fn drafts(&self) -> &[Rc<Draft>] {

@@ -1,8 +1,8 @@
 //! The state of the first-minute intro.
 
 use crate::app::open_run::OpenRun;
+use crate::depiction::Beat;
 use crate::dynamo::ids::NodeId;
-use crate::scene::Beat;
 
 #[derive(Debug)]
 pub(in crate::app) struct FirstMinute {

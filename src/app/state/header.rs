@@ -1,6 +1,7 @@
 //! Scenario metadata for display. The default cluster's header is built in code, so the first render doesn't
 //! need the scenario parser or writer.
 
+use crate::depiction::StageView;
 use crate::dynamo::policy::{NodeRules, Policy, System};
 use crate::dynamo::ring::given::GivenRing;
 use crate::notation::TypedText;
@@ -9,7 +10,6 @@ use crate::scenario::format::File;
 use crate::scenario::{
     CommandLog, LecturePart, MoreNodes, Scenario, StoryToSave, json, letter_name,
 };
-use crate::scene::StageView;
 use crate::sim::history::History;
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;

@@ -2,10 +2,10 @@
 
 use crate::check::leader_replay::LeaderReplay;
 use crate::check::scale::Scaling;
+use crate::depiction::{Focus, Load, ScalePlot};
 use crate::dynamo::policy::Policy;
 use crate::projection::{load::scored, scale::plot};
 use crate::scenario::scale::ScalePlan;
-use crate::scene::{Focus, Load, ScalePlot};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::cell::RefCell;

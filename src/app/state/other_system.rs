@@ -2,9 +2,9 @@
 
 use super::header::Header;
 use super::side_by_side::{Replay, SideBySide, Summary};
+use crate::depiction::SkippedStep;
 use crate::projection::{Selection, systems};
 use crate::scenario::{self, Problem, Scenario};
-use crate::scene::SkippedStep;
 use crate::sim::history::{BranchId, History};
 use crate::sim::trace::Trace;
 use crate::sim::translator::{CommandFeed, Rules};

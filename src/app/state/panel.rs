@@ -1,7 +1,7 @@
 //! The panels beside the stage.
 
+use crate::depiction::StageView;
 use crate::projection::Selection;
-use crate::scene::StageView;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Panel {

@@ -1,10 +1,10 @@
 //! The state for showing two runs side by side, with a shared playhead. Both are first played in slices, and then drawn
 //! at any time.
 
+use crate::depiction::{self, Difference, Headline, OutcomeRow, Stage};
 use crate::dynamo::ids::OpId;
 use crate::projection::systems::Counterparts;
-use crate::projection::{Headlines, SceneCache, Selection, View};
-use crate::scene::{self, Difference, Headline, OutcomeRow, Stage};
+use crate::projection::{DepictionCache, Headlines, Selection, View};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceEvent, TraceKind};
@@ -30,7 +30,7 @@ pub(in crate::app) struct SideBySide {
     pub now: SimTime,
     pub is_playing: bool,
     /// The picture of both runs. `None` until there is a summary.
-    pub scene: Option<Rc<scene::Comparison>>,
+    pub depiction: Option<Rc<depiction::Comparison>>,
 }
 
 /// How the two runs compare overall: what was changed, where they differ, and their outcomes.
@@ -46,12 +46,12 @@ pub(in crate::app) struct Summary {
 pub(in crate::app) struct Replay {
     pub history: History,
     pub script: VecDeque<(SimTime, Rc<Command>)>,
-    pub cache: SceneCache,
+    pub cache: DepictionCache,
 }
 
 impl Replay {
     pub fn new(history: History, script: VecDeque<(SimTime, Rc<Command>)>) -> Self {
-        Self { history, script, cache: SceneCache::default() }
+        Self { history, script, cache: DepictionCache::default() }
     }
 
     /// Creates a replay that will apply the commands of `run`, up to the time `until`, to the empty run `history`.
@@ -97,8 +97,8 @@ impl Replay {
         let Self { history, cache, .. } = self;
         history.seek_time(time);
         let Some(request) = request.and_then(|op| cache.ledger(history).get(op)).cloned() else {
-            let scene = cache.scene(&View { history, time, selection });
-            return (scene.stage, scene.headline);
+            let depiction = cache.depiction(&View { history, time, selection });
+            return (depiction.stage, depiction.headline);
         };
         let end = request.completed_event.filter(|_| request.completed_at <= Some(time));
         history.seek_event(end.unwrap_or(request.invoked_event));
@@ -110,12 +110,12 @@ impl Replay {
         let names = history.world().names();
         let key = Rc::clone(names.key(request.key));
         let selection = &Selection { request: Some(request.op.0), key, ..selection.clone() };
-        let scene = cache.scene(&View { history, time, selection });
-        let (key, lost) = (names.key_or_unused(&selection.key), &scene.versions.lost);
+        let depiction = cache.depiction(&View { history, time, selection });
+        let (key, lost) = (names.key_or_unused(&selection.key), &depiction.versions.lost);
         let headlines =
             Headlines { index: cache.index(history), history, key, lost, offers_repair: false };
         let result = end.and_then(|_| headlines.of_request(request.op));
-        (scene.stage, result.or(scene.headline))
+        (depiction.stage, result.or(depiction.headline))
     }
 
     /// Returns true if the picture shows all simulated shoppers' traffic, rather than one shopper's requests.
@@ -136,7 +136,7 @@ impl SideBySide {
             selection,
             now: end,
             is_playing: false,
-            scene: None,
+            depiction: None,
         }
     }
 
@@ -193,7 +193,7 @@ impl SideBySide {
         let stages = [0, 1].map(|side| {
             self.runs[side].draw(now, selection, self.differing[side].filter(|_| is_at_difference))
         });
-        self.scene = Some(Rc::new(scene::Comparison {
+        self.depiction = Some(Rc::new(depiction::Comparison {
             change,
             stages,
             now,

@@ -1,10 +1,10 @@
 //! The story as the user types it: under **Text**, or a few lines under **Add a step**.
 
 use super::header::Header;
+use crate::depiction::{CardTone, Lock};
 use crate::notation::{self, Ending, Reading, Remarks, ResultComments, StoryResults, TypedText};
 use crate::question::Solver;
 use crate::scenario::ProblemKind;
-use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History};
 use crate::sim::story::PlayedStory;

@@ -1,7 +1,7 @@
 //! What the user has picked on the timeline.
 
+use crate::depiction::{Cause, Timeline, TimelineOverlay};
 use crate::projection::{Focus, TimeWindow};
-use crate::scene::{Cause, Timeline, TimelineOverlay};
 use std::cell::RefCell;
 use std::rc::Rc;
 

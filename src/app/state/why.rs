@@ -2,8 +2,8 @@
 
 use super::side_by_side::{Replay, SideBySide, Summary};
 use crate::check::why::{Inquiry, Trial};
+use crate::depiction::WhyPanel;
 use crate::projection::{Selection, why};
-use crate::scene::WhyPanel;
 use crate::sim::history::{BranchId, History};
 use crate::text;
 use crate::time::{SimDuration, SimTime};

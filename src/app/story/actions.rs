@@ -3,10 +3,10 @@
 use crate::app::change::ChangeMsg;
 use crate::app::open_run::OpenRun;
 use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Msg, ShopMsg, WaitMsg};
+use crate::depiction::Action;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
 use crate::limits::NODES_MAX;
-use crate::scene::Action;
 use crate::sim::client::Client;
 use crate::sim::world::{Health, World};
 use crate::text::page::{self, actions as words};
@@ -36,7 +36,7 @@ impl Offered {
 #[cfg(target_arch = "wasm32")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ClockChoice {
-    pub of: crate::scene::End,
+    pub of: crate::depiction::End,
     pub name: Rc<str>,
     pub offset_us: i64,
     pub us_per_day: i64,

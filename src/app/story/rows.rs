@@ -5,8 +5,8 @@ use crate::app::story::Outline;
 use crate::app::time_travel::naming::{event_of, message_of};
 use crate::app::verdicts;
 use crate::check::findings::Judged;
+use crate::depiction::{CardTone, Lock};
 use crate::dynamo::ids::{NodeId, OpId};
-use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
@@ -211,7 +211,7 @@ impl Outline<'_> {
     }
 
     fn rows(&self, listed: Range<usize>, hides_future: bool) -> Vec<StepRow> {
-        let (run, mut cache) = (self.document.history(), self.caches.scene.borrow_mut());
+        let (run, mut cache) = (self.document.history(), self.caches.depiction.borrow_mut());
         let world = if hides_future { run.world() } else { run.edge_world() };
         let mut keys =
             run.commands().iter().filter_map(|it| it.command.request()).map(|it| &it.key);

@@ -1,7 +1,7 @@
 //! Searches the actions and Setup's rules, using everyday words or the real systems' terms.
 
+use crate::depiction::Action;
 use crate::scenario::other_names;
-use crate::scene::Action;
 use crate::text::page::actions::{self as words, Rule};
 use strum::VariantArray;
 

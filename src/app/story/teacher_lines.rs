@@ -139,7 +139,7 @@ impl Outline<'_> {
         if lines.is_empty() || self.editing().lock().is_some() {
             return Vec::new();
         }
-        let review = self.document.solved(&self.caches.scene, |it| it.review(lines));
+        let review = self.document.solved(&self.caches.depiction, |it| it.review(lines));
         // An answer isn't wrong just because its request is still under way.
         let is_over = run.edge_world().clients().iter().all(|it| it.pending.is_empty());
         let is_listed = |(_, line): &(usize, &TeacherLine)| {

@@ -5,10 +5,10 @@ use crate::app::document::{Description, Edit, Original, Revised};
 use crate::app::state::story_text::{Stamp, StoryText, TextChange, TextPanel, TypedSteps};
 use crate::app::story::{Outline, StoryEditor};
 use crate::app::{Panel, Tone};
+use crate::depiction::{Lock, StageView};
 use crate::load;
 use crate::notation::Reading;
 use crate::scenario::{Problem, ProblemKind};
-use crate::scene::{Lock, StageView};
 use crate::text::page::story_text as words;
 use std::rc::Rc;
 
@@ -157,14 +157,14 @@ impl StoryEditor<'_> {
                         self.reviser().use_key(own.reading.values, &own.reading.key);
                     }
                     shown.map(|()| {
-                        self.document.solved(&self.caches.scene, |it| own.note_answers(it))
+                        self.document.solved(&self.caches.depiction, |it| own.note_answers(it))
                     })
                 }
                 None => {
                     own.forget_results();
                     let shown = self.play_text(&mut own.reading);
                     shown.map(|()| {
-                        self.document.solved(&self.caches.scene, |it| own.note_results(it))
+                        self.document.solved(&self.caches.depiction, |it| own.note_results(it))
                     })
                 }
             };

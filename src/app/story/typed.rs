@@ -103,7 +103,7 @@ impl StoryEditor<'_> {
                 self.play_text(&mut reading)?;
                 let typed = self
                     .document
-                    .solved(&self.caches.scene, |it| TypedText::of_played(&text, &reading, it));
+                    .solved(&self.caches.depiction, |it| TypedText::of_played(&text, &reading, it));
                 self.document.edit(Edit::SetText(typed), self.outbox);
             }
             ([], _) => self.insert_lines(&reading, &rows.join("; "))?,
@@ -119,7 +119,7 @@ impl StoryEditor<'_> {
         if let (Command::Invoke(put), Some(change)) = (&mut command, step.cart_change()) {
             change.apply(
                 put,
-                self.caches.scene.get_mut().ledger(self.document.history()),
+                self.caches.depiction.get_mut().ledger(self.document.history()),
                 self.document.world(),
             );
         }

@@ -4,7 +4,7 @@ use crate::app::examples::LECTURE;
 use crate::app::tests::run_forks;
 use crate::app::{FileMsg, Model, TimeMsg, ViewMsg, WhyMsg, update};
 use crate::checked::narrow;
-use crate::scene::{End, Point, Size};
+use crate::depiction::{End, Point, Size};
 
 #[test]
 fn badges_cover_no_text_on_a_phone() {
@@ -17,7 +17,7 @@ fn badges_cover_no_text_on_a_phone() {
         update(&mut model, WhyMsg::AskAboutStage);
         run_forks(&mut model);
         let Some(why) = model.run().overlays().why() else { continue };
-        let (stage, mut taken) = (&model.scene().stage, Vec::new());
+        let (stage, mut taken) = (&model.depiction().stage, Vec::new());
         let nodes = stage.nodes.iter().map(|it| (End::Node(it.id), it.area));
         for (end, card) in nodes.chain(stage.clients.iter().map(|it| (End::Client(it.id), it.area)))
         {

@@ -2,8 +2,8 @@
 
 use crate::app::actions::keys::TokenSlider;
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
+use crate::depiction::{Copies, KeysChoice, Mark, StageView};
 use crate::scenario;
-use crate::scene::{Copies, KeysChoice, Mark, StageView};
 use crate::sim::preview::{Placed, TypicalLoads};
 use serde_json::json;
 
@@ -71,7 +71,7 @@ fn more_tokens_typically_balance_better_and_the_headline_has_both_averages() {
         let model = previewing(choice(16));
         let loads = [1, 4, 16, 64].map(|tokens| typical(&model, &mut known, choice(tokens)));
         assert!(loads.is_sorted_by(|fewer, more| fewer > more), "{loads:?}");
-        let headline = model.scene().headline.clone().expect("a headline").text;
+        let headline = model.depiction().headline.clone().expect("a headline").text;
         assert!(
             [loads[0], loads[2]].iter().all(|it| headline.contains(&it.to_string())),
             "{headline}"
@@ -88,7 +88,7 @@ fn a_key_keeps_its_given_position_in_a_preview_in_the_new_run_and_in_its_link() 
         let key = model.history().world().names().find_key("cart:42").expect("the clients' key");
         placed.keys.iter().find(|it| it.id == key.id).expect("a dot").position
     };
-    let bars = |model: &Model| model.scene().stage.drawing.bars.clone();
+    let bars = |model: &Model| model.depiction().stage.drawing.bars.clone();
     let mut model = previewing(KeysChoice::default());
     let given = position(&model);
     for tokens in [1, 16] {
@@ -116,7 +116,7 @@ fn a_key_keeps_its_given_position_in_a_preview_in_the_new_run_and_in_its_link() 
 #[test]
 fn the_rings_middle_multiplies_to_the_bars_sum() {
     let model = previewing(KeysChoice { copies: Copies::All, ..KeysChoice::default() });
-    let drawing = model.scene().stage.drawing.clone();
+    let drawing = model.depiction().stage.drawing.clone();
     let factor = drawing.below.iter().flat_map(|shape| &shape.marks).find_map(|mark| match mark {
         Mark::Text(label) => {
             label.text.split_once("× ")?.1.split(' ').next()?.parse::<usize>().ok()
@@ -133,7 +133,7 @@ fn a_few_keys_are_not_compared_across_token_counts() {
     update(&mut model, ClusterMsg::Fill(1));
     let headlines = [16, 256].map(|tokens| {
         update(&mut model, ViewMsg::ChooseKeys(with_tokens(tokens)));
-        model.scene().headline.clone().expect("a headline").text
+        model.depiction().headline.clone().expect("a headline").text
     });
     assert!(!headlines[0].contains("16") && !headlines[1].contains("256"), "{headlines:?}");
 }

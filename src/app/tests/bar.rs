@@ -5,7 +5,7 @@ use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, Model, Msg, Panel, TimeMsg, ViewMsg,
     update,
 };
-use crate::scene::{Classic, QuorumVerdict, Replaces, RequestKind, StageView, written_in};
+use crate::depiction::{Classic, QuorumVerdict, Replaces, RequestKind, StageView, written_in};
 use crate::text::log::{self, ConflictCause, RequestSubject};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -63,19 +63,19 @@ fn a_blind_client_replaces_nothing_until_its_switch_is_off() {
     ask(&mut model, 1, ClientMsg::Put);
     ask(&mut model, 0, blind(true));
     for siblings in [3, 4] {
-        assert_eq!(model.scene().clients[0].replaces, Replaces::Nothing);
+        assert_eq!(model.depiction().clients[0].replaces, Replaces::Nothing);
         ask(&mut model, 0, ClientMsg::Put);
-        assert_eq!(model.scene().versions.live, siblings);
+        assert_eq!(model.depiction().versions.live, siblings);
         let put = RequestSubject { client: "Alice", kind: RequestKind::Put, key: "x" };
         let cause = log::conflict("", "x", 2, ConflictCause::NoContext(put));
         let (headline, cause) =
-            (model.scene().headline.clone().unwrap().text, cause.split('.').next());
+            (model.depiction().headline.clone().unwrap().text, cause.split('.').next());
         assert_eq!(headline.split('.').next(), cause);
     }
     ask(&mut model, 0, blind(false));
-    let Replaces::Seen(replaced) = model.scene().clients[0].replaces.clone() else { panic!() };
+    let Replaces::Seen(replaced) = model.depiction().clients[0].replaces.clone() else { panic!() };
     ask(&mut model, 0, ClientMsg::Put);
-    assert_eq!(usize::try_from(model.scene().versions.live), Ok(5 - replaced.len()));
+    assert_eq!(usize::try_from(model.depiction().versions.live), Ok(5 - replaced.len()));
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn sloppy_is_dimmed_exactly_where_it_cannot_save_a_put() {
         let ended = model.history().world().clients()[0].ended.unwrap();
         let is_saved = ended.outcome == crate::dynamo::message::Outcome::Ok;
         assert_eq!(model.document().why_sloppy_is_idle().is_none(), is_saved, "{cluster}");
-        let verdict = model.scene().quorum.verdict;
+        let verdict = model.depiction().quorum.verdict;
         assert_eq!(matches!(verdict, QuorumVerdict::SloppyOverlap { .. }), is_saved, "{cluster}");
     }
 }
@@ -106,9 +106,9 @@ fn a_blind_client_still_merges_with_its_context() {
     for msg in [ClientMsg::PutProposed, ClientMsg::PutProposed, ClientMsg::Get] {
         ask(&mut model, 0, msg);
     }
-    assert_eq!(model.scene().versions.live, 2);
+    assert_eq!(model.depiction().versions.live, 2);
     ask(&mut model, 0, ClientMsg::Merge(MergeChoice::Union));
-    assert_eq!(model.scene().versions.live, 1);
+    assert_eq!(model.depiction().versions.live, 1);
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn a_view_with_controls_closes_the_panel_that_would_cover_them() {
 #[test]
 fn a_classic_setting_is_strict_and_one_undo() {
     let chosen = |model: &Model| {
-        let panel = &model.scene().quorum;
+        let panel = &model.depiction().quorum;
         Vec::from_iter(Classic::VARIANTS.iter().copied().filter(|it| it.is_chosen(panel)))
     };
     for link in ["workbench", "preset=riak"] {

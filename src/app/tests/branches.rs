@@ -3,7 +3,7 @@
 use crate::app::document::Edit;
 use crate::app::tests::{acting, branch_messages, time_messages};
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
-use crate::scene::NodeState;
+use crate::depiction::NodeState;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, Cursor, Logged};
 use crate::text::log;
@@ -150,7 +150,7 @@ fn names(model: &Model) -> Vec<String> {
 }
 
 fn state_of(model: &Model, node: usize) -> NodeState {
-    model.scene().stage.nodes[node].state
+    model.depiction().stage.nodes[node].state
 }
 
 /// Returns a model after a put, a crash and a second put.

@@ -3,9 +3,9 @@
 use super::live::{ALICE, BOB, click, request, workbench};
 use crate::app::time_travel::announcement::announcement;
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, Speed, TimeMsg, update};
+use crate::depiction::Importance;
 use crate::dynamo::note::Note;
 use crate::effort;
-use crate::scene::Importance;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::log;
 
@@ -27,11 +27,11 @@ fn via(node: u16, msg: ClientMsg) -> ClientMsg {
 }
 
 fn logged(model: &Model) -> String {
-    Vec::from_iter(model.scene().account.iter().map(|line| &*line.text)).join("\n")
+    Vec::from_iter(model.depiction().account.iter().map(|line| &*line.text)).join("\n")
 }
 
 fn headline(model: &Model) -> String {
-    model.scene().headline.as_ref().expect("a headline").text.to_string()
+    model.depiction().headline.as_ref().expect("a headline").text.to_string()
 }
 
 fn is_pending(model: &Model) -> bool {
@@ -89,7 +89,7 @@ fn a_cart_keeps_its_order_beside_a_stale_copy() {
     update(&mut model, Msg::Client(ALICE, ClientMsg::AddItem("eggs".to_owned())));
     request(&mut model, ALICE, ClientMsg::Put);
     click(&mut model, ClusterMsg::restart(1));
-    assert_eq!(model.scene().stage.nodes[2].holds[0].items.join(", "), "milk, eggs");
+    assert_eq!(model.depiction().stage.nodes[2].holds[0].items.join(", "), "milk, eggs");
 }
 
 /// Kills every node but A, and then starts Alice's request at the default speed. If the quorum is sloppy, A holds a
@@ -154,8 +154,9 @@ fn a_result_is_announced_with_its_quorum() {
         for msg in [ClientMsg::Get, ClientMsg::Put] {
             let mut model = with_dead(STRICT, dead);
             request(&mut model, ALICE, via(3, msg));
-            let scene = model.scene();
-            let result = scene.account.iter().rfind(|line| line.importance == Importance::Outcome);
+            let depiction = model.depiction();
+            let result =
+                depiction.account.iter().rfind(|line| line.importance == Importance::Outcome);
             let heard = announcement(model.run(), result.expect("a result"));
             assert!(heard.contains(expected), "{heard}");
         }
@@ -172,7 +173,7 @@ fn announcements_name_as_many_nodes_as_the_engine_counted() {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(text));
         let trace = model.history().whole_trace();
-        let mut cache = model.run.caches.scene.borrow_mut();
+        let mut cache = model.run.caches.depiction.borrow_mut();
         let index = cache.index(model.history());
         for request in index.ledger.iter() {
             let Some(end) = request.completed_event else { continue };

@@ -1,10 +1,10 @@
 //! What only a Cassandra cluster does in the page.
 
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
+use crate::depiction::{KeysChoice, StageView};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Placement;
 use crate::scenario;
-use crate::scene::{KeysChoice, StageView};
 use crate::sim::preview::Placed;
 use crate::time::SimDuration;
 
@@ -47,7 +47,7 @@ fn leftovers_stay_until_a_cleanup_and_the_saved_run_repeats_it() {
     let (nodes, moved) = (hosts.len(), hosts[hosts.len() - 1].node.store().own_count());
     assert!(moved > 0);
     assert_eq!(leftovers(&model), moved);
-    assert!(format!("{:?}", model.scene()).contains(&format!("{moved} leftover copies")));
+    assert!(format!("{:?}", model.depiction()).contains(&format!("{moved} leftover copies")));
 
     for node in (0..).take(nodes) {
         update(&mut model, ClusterMsg::clean_up(node));
@@ -69,7 +69,10 @@ fn the_log_never_says_that_a_dropped_node_joined() {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(file.to_string()));
         update(&mut model, TimeMsg::JumpToEnd);
-        let scene = format!("{:?}", model.scene());
-        assert!(scene.contains("continues without D") && !scene.contains("D joined"), "{carts}");
+        let depiction = format!("{:?}", model.depiction());
+        assert!(
+            depiction.contains("continues without D") && !depiction.contains("D joined"),
+            "{carts}"
+        );
     }
 }

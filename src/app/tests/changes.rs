@@ -10,11 +10,11 @@ use crate::app::state::run::played;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update,
 };
+use crate::depiction::CardTone;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::effort;
 use crate::scenario;
-use crate::scene::CardTone;
 use crate::sim::flight::FlightId;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::random::{Stream, StreamPurpose};
@@ -152,7 +152,7 @@ fn one_delay_makes_bobs_read_stale_in_a_new_workbench_and_by_hand() {
 
 #[test]
 fn the_headline_has_the_changed_result() {
-    let tone = |model: &Model| model.scene().headline.as_ref().map(|it| it.tone);
+    let tone = |model: &Model| model.depiction().headline.as_ref().map(|it| it.tone);
     let mut model = with_quorum(Model::new(), 1, 2);
     delay_bobs_copy(&mut model, GET);
     let mut shared = opened(model.link());

@@ -10,10 +10,10 @@ mod load;
 mod merging;
 
 use crate::app::{Model, ViewMsg, update};
+use crate::depiction::{Depiction, Mark, StageView};
 use crate::dynamo::ids::NodeId;
 use crate::effort;
 use crate::projection::shop;
-use crate::scene::{Mark, Scene, StageView};
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::text::page::workbench::split;
 use forks::Fork;
@@ -56,12 +56,12 @@ struct Claims {
     place: String,
 }
 
-fn labels(scene: &Scene) -> Vec<&str> {
-    let drawn = scene.stage.drawing.marks().filter_map(|mark| match mark {
+fn labels(depiction: &Depiction) -> Vec<&str> {
+    let drawn = depiction.stage.drawing.marks().filter_map(|mark| match mark {
         Mark::Text(label) => Some(label),
         _ => None,
     });
-    drawn.chain(scene.stage.middle.iter()).map(|label| &*label.text).collect()
+    drawn.chain(depiction.stage.middle.iter()).map(|label| &*label.text).collect()
 }
 
 fn numbers(text: &str) -> Vec<u64> {
@@ -75,11 +75,12 @@ impl Claims {
     }
 
     fn keys(&mut self, model: &Model, dice: &mut Stream) {
-        let scene = model.scene();
-        let (dots, said) = (&scene.stage.drawing.dots, &*scene.stage.drawing.description);
+        let depiction = model.depiction();
+        let (dots, said) = (&depiction.stage.drawing.dots, &*depiction.stage.drawing.description);
         let Some((_, claim)) = said.split_once(" down") else { return };
         let (crossed, others): (Vec<_>, Vec<_>) = dots.iter().partition(|dot| dot.lacks_quorum);
-        if labels(&scene).iter().any(|it| it.ends_with("no quorum") || it.ends_with("a quorum")) {
+        if labels(&depiction).iter().any(|it| it.ends_with("no quorum") || it.ends_with("a quorum"))
+        {
             let counts = [crossed.len() as u64, dots.len() as u64];
             self.check(Claim::CountsItsDots, numbers(claim).starts_with(&counts), said);
         }
@@ -98,10 +99,10 @@ impl Claims {
     }
 
     fn ring(&mut self, model: &Model) {
-        let (scene, fork) = (model.scene(), Fork::of(model));
-        let said = &*scene.stage.drawing.description;
+        let (depiction, fork) = (model.depiction(), Fork::of(model));
+        let said = &*depiction.stage.drawing.description;
         let Some(shop) = shop::on_stage(model.history()) else { return };
-        if scene.stage.middle.iter().any(|it| it.text.contains("no quorum")) && fork.is_calm() {
+        if depiction.stage.middle.iter().any(|it| it.text.contains("no quorum")) && fork.is_calm() {
             let names = model.history().world().names();
             let failing = shop.carts().filter(|key| !fork.serves(names.key(key.id))).count() as u64;
             let shown = numbers(said)[1];
@@ -111,8 +112,8 @@ impl Claims {
     }
 
     fn quorum(&mut self, model: &Model) {
-        let scene = model.scene();
-        let said = &*scene.stage.drawing.description;
+        let depiction = model.depiction();
+        let said = &*depiction.stage.drawing.description;
         if !said.contains("must overlap") {
             return;
         }
@@ -125,10 +126,10 @@ impl Claims {
 
     /// Checks the shop's headline. It may blame a fault only if the same shoppers fare better in a run without faults.
     fn headline(&mut self, model: &Model) {
-        let scene = model.scene();
-        let figures = scene.strip.as_ref().and_then(|strip| strip.figures.as_ref());
+        let depiction = model.depiction();
+        let figures = depiction.strip.as_ref().and_then(|strip| strip.figures.as_ref());
         let figures = if shop::on_stage(model.history()).is_some() { figures } else { None };
-        let Some((figures, headline)) = figures.zip(scene.headline.as_ref()) else { return };
+        let Some((figures, headline)) = figures.zip(depiction.headline.as_ref()) else { return };
         let (said, [.., from, to]) = (split(&headline.text).0, &numbers(&figures.counted)[..])
         else {
             return;
@@ -154,7 +155,8 @@ impl Claims {
     /// Checks every text on the page for banned words. Skips the shop's traffic chart, because it shows "0 lost" even when
     /// nothing is lost.
     fn words(&mut self, model: &Model) {
-        let whole = format!("{:?}", Scene { strip: None, ..Scene::clone(&model.scene()) });
+        let whole =
+            format!("{:?}", Depiction { strip: None, ..Depiction::clone(&model.depiction()) });
         let policy = &model.history().world().cluster().policy;
         let banned = [
             (Claim::NoFileWords, &["seed", "fill"][..], true),

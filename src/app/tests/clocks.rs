@@ -3,11 +3,11 @@
 use super::live::workbench;
 use crate::app::{Model, TimeMsg, ViewMsg, update};
 use crate::check::why::{Fact, Inquiry, Question};
+use crate::depiction::StageView;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::note::Note;
 use crate::dynamo::version::Version;
 use crate::effort;
-use crate::scene::StageView;
 use crate::sim::ledger::Ledger;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::trace::TraceKind;
@@ -74,7 +74,7 @@ fn a_version_that_its_clock_would_keep_is_read_or_accounted_for() {
         surprises += 1;
         assert!(named.is_some(), "Why? is silent:\n{story}");
         update(&mut model, ViewMsg::ShowView(StageView::Ring));
-        let headline = model.scene().headline.clone().unwrap().text;
+        let headline = model.depiction().headline.clone().unwrap().text;
         let values =
             BTreeSet::from_iter(missing.iter().map(|it| crate::text::log::value(&it.value)));
         assert!(values.iter().any(|it| headline.contains(it)), "{headline}\n{story}");

@@ -5,17 +5,17 @@ mod plain_clocks;
 use super::live::{ALICE, BOB, click, replicas, request, workbench};
 use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, WhyMsg, update};
 use crate::check::why::{Change, Fact, Inquiry, Question};
+use crate::depiction::{CardTone, Mark, RequestKind, Size, StageView};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::scenario;
-use crate::scene::{CardTone, Mark, RequestKind, Size, StageView};
 use crate::sim::ledger::Ledger;
 use crate::text::log;
 use crate::text::page::version_view;
 use serde_json::json;
 
 fn may_merge(model: &Model) -> Vec<bool> {
-    model.scene().clients.iter().map(|client| client.can_merge).collect()
+    model.depiction().clients.iter().map(|client| client.can_merge).collect()
 }
 
 #[test]
@@ -23,7 +23,7 @@ fn only_a_get_with_siblings_offers_merge() {
     let mut model = workbench("workbench");
     request(&mut model, ALICE, ClientMsg::Put);
     request(&mut model, BOB, ClientMsg::Put);
-    assert_eq!(model.scene().clients[1].siblings.len(), 2, "a put's reply lists both");
+    assert_eq!(model.depiction().clients[1].siblings.len(), 2, "a put's reply lists both");
     assert_eq!(may_merge(&model), [false, false]);
     request(&mut model, ALICE, ClientMsg::Get);
     assert_eq!(may_merge(&model), [true, false]);
@@ -71,12 +71,12 @@ fn two_puts_through_one_node_compare_as_plain_counters_and_say_what_the_writer_s
         update(&mut model, Msg::Client(client, ClientMsg::AddItem(item.to_owned())));
         request(&mut model, client, ClientMsg::Put);
     }
-    for sibling in &model.scene().stage.drawing.buttons[1..] {
-        let crate::scene::StageAction::CompareVersion(id) = sibling.action else { continue };
+    for sibling in &model.depiction().stage.drawing.buttons[1..] {
+        let crate::depiction::StageAction::CompareVersion(id) = sibling.action else { continue };
         update(&mut model, ViewMsg::CompareVersion(id));
     }
-    let scene = model.scene();
-    let marks = scene.stage.drawing.above.iter().flat_map(|group| group.marks.iter());
+    let depiction = model.depiction();
+    let marks = depiction.stage.drawing.above.iter().flat_map(|group| group.marks.iter());
     let texts: Vec<&str> = marks
         .filter_map(|it| if let Mark::Text(label) = it { Some(&*label.text) } else { None })
         .collect();
@@ -97,7 +97,7 @@ fn a_put_after_a_timed_out_one_names_it_as_the_sibling() {
         .split_off(1)
         .into_iter()
         .for_each(|node| click(&mut model, ClusterMsg::Crash(node)));
-    let headline = |model: &Model| model.scene().headline.clone().expect("a headline").text;
+    let headline = |model: &Model| model.depiction().headline.clone().expect("a headline").text;
     assert_eq!(request(&mut model, ALICE, ClientMsg::Put), Outcome::Unknown);
     assert!(headline(&model).contains(&log::only_up(1)));
     click(&mut model, ClusterMsg::RestartAll);
@@ -120,18 +120,18 @@ fn a_client_whose_number_skipped_unseen_writes_is_told_to_get() {
     let alices = model.drafts()[0].coordinator;
     update(&mut model, Msg::Client(BOB, ClientMsg::ChooseCoordinator(alices)));
     let node = model.history().world().names().node(NodeId(alices.expect("a coordinator"))).clone();
-    let headline = |model: &Model| model.scene().headline.clone().expect("a headline").text;
+    let headline = |model: &Model| model.depiction().headline.clone().expect("a headline").text;
     for client in [ALICE, ALICE, BOB] {
         request(&mut model, client, ClientMsg::Put);
     }
     assert_eq!(*headline(&model), log::conflict_despite_counters(&node, ["Alice", "Bob"], "cart"));
-    assert!(model.scene().clients[1].context.is_empty());
+    assert!(model.depiction().clients[1].context.is_empty());
     request(&mut model, BOB, ClientMsg::Put);
     let key = &model.drafts()[1].key;
     let put = log::RequestSubject { client: "Bob", kind: RequestKind::Put, key };
     assert_eq!(*headline(&model), log::conflict(&node, key, 3, log::ConflictCause::Skipped(put)));
 
-    let spoken = crate::text::page::node_contents(&model.scene().stage.nodes[0]);
+    let spoken = crate::text::page::node_contents(&model.depiction().stage.nodes[0]);
     for clock in [":2)", ":3, saw nothing)", ":4, saw nothing)"] {
         assert!(spoken.contains(&format!("({node}{clock}")), "{spoken}");
     }
@@ -146,8 +146,8 @@ fn first_versions_fork_from_the_empty_key_and_no_pin_joins_them() {
     }
     for (width, height) in [(3_900, 4_110), (7_280, 4_240), (10_960, 6_760)] {
         model.resize_stage(Size { width, height });
-        let scene = model.scene();
-        let drawing = &scene.stage.drawing;
+        let depiction = model.depiction();
+        let drawing = &depiction.stage.drawing;
         let [upper, lower] = [0, 1].map(|at| drawing.buttons[at].area);
         let is_origin = |mark: &Mark| matches!(mark, Mark::Text(it) if *it.text == *version_view::ORIGIN && it.area.right() < upper.left);
         assert!(drawing.marks().any(is_origin), "{width}");
@@ -236,7 +236,7 @@ fn known_siblings_that_reach_another_node_are_no_new_conflict() {
     let absent = replicas(&model)[2];
     click(&mut model, ClusterMsg::Crash(absent));
     request(&mut model, ALICE, ClientMsg::Put);
-    let scene = model.scene();
-    assert_eq!(scene.stage.nodes.iter().filter(|node| node.holds.len() == 2).count(), 4);
-    assert_eq!(scene.headline.as_ref().map(|it| it.tone), Some(CardTone::Idle));
+    let depiction = model.depiction();
+    assert_eq!(depiction.stage.nodes.iter().filter(|node| node.holds.len() == 2).count(), 4);
+    assert_eq!(depiction.headline.as_ref().map(|it| it.tone), Some(CardTone::Idle));
 }

@@ -2,8 +2,8 @@
 
 use super::focus::{at_step, labels, played};
 use crate::app::{FileMsg, Model, TimeMsg, ViewMsg, update};
+use crate::depiction::{Mark, Size, StageView};
 use crate::dynamo::note::Note;
-use crate::scene::{Mark, Size, StageView};
 use crate::sim::trace::TraceKind;
 use crate::text::page::version_view::{Fate, after_others, fate, raised};
 
@@ -31,7 +31,7 @@ fn a_stand_in_shows_the_copies_that_it_keeps_for_different_replicas() {
     let store = model.history().world().hosts()[3].node.store();
     assert!(store.hinted().count() > 1 && store.hinted().any(|it| it.2.siblings.len() == 1));
     let held =
-        Vec::from_iter(model.scene().stage.nodes[3].holds.iter().map(|it| it.text.to_string()));
+        Vec::from_iter(model.depiction().stage.nodes[3].holds.iter().map(|it| it.text.to_string()));
     assert_eq!(held, ["milk", "jam"]);
 }
 
@@ -50,9 +50,9 @@ fn a_delete_that_only_a_dead_node_has_is_not_drawn_as_replaced() {
 
 #[test]
 fn a_dead_stand_in_says_whose_hint_is_stuck() {
-    let scene = played(at_step("repair", 2)).scene();
+    let depiction = played(at_step("repair", 2)).depiction();
     let names_c = |mark: &Mark| matches!(mark, Mark::Text(label) if label.text.contains(" C"));
-    assert!(scene.stage.nodes[3].marks.iter().any(names_c));
+    assert!(depiction.stage.nodes[3].marks.iter().any(names_c));
 }
 
 #[test]

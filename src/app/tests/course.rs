@@ -5,11 +5,11 @@ use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, Model, Msg, Request, TimeMsg,
     ViewMsg, update,
 };
-use crate::effort;
-use crate::scene::{
+use crate::depiction::{
     AnswerForm, FlightLabel, LessonCard, LessonPart, Mark, NodeState, Onward, PuzzleCard, Size,
     Stage,
 };
+use crate::effort;
 use crate::text::page::pieces;
 use serde_json::Value;
 use std::rc::Rc;
@@ -89,10 +89,10 @@ fn no_disc_moves_unless_the_members_or_the_view_change() {
         for size in [PHONE, DESK] {
             let mut model = open(&name, 1);
             model.resize_stage(size);
-            let mut before = model.scene().stage.clone();
+            let mut before = model.depiction().stage.clone();
             let mut views = 1;
             walk(model, |model| {
-                let stage = model.scene().stage.clone();
+                let stage = model.depiction().stage.clone();
                 if stage.view != before.view {
                     // A puzzle begins a new run, which may go back to the first view.
                     views += usize::from(!matches!(card(model).part, LessonPart::Puzzles(_)));
@@ -115,7 +115,7 @@ fn no_disc_moves_unless_the_members_or_the_view_change() {
 
 /// Returns the names of the highlighted nodes and clients on the stage.
 fn lit(model: &Model) -> Vec<String> {
-    let (stage, lesson) = (model.scene().stage.clone(), model.lesson().expect("a lesson"));
+    let (stage, lesson) = (model.depiction().stage.clone(), model.lesson().expect("a lesson"));
     let nodes = stage.nodes.iter().filter(|it| lesson.light.nodes.contains(&it.id));
     let clients = stage.clients.iter().filter(|it| lesson.light.clients.contains(&it.id));
     nodes.map(|it| it.name.to_string()).chain(clients.map(|it| it.name.to_string())).collect()
@@ -159,7 +159,7 @@ fn prose_changes_no_picture() {
             let mut all = Vec::new();
             walk(open_in(Model::new(), &name, 1, file), |model| {
                 all.push((
-                    model.scene().stage.clone(),
+                    model.depiction().stage.clone(),
                     model.run().offer(),
                     model.lesson().expect("a lesson").light.clone(),
                 ));
@@ -191,7 +191,7 @@ fn every_stop_lights_its_message_and_changes_no_result() {
                 card(&model).onward == Onward::PlayOn && card(&model).held.is_some(),
                 "{place}"
             );
-            let flights = model.scene().stage.flights.clone();
+            let flights = model.depiction().stage.flights.clone();
             let lit = flights.iter().find(|it| it.selected).expect(&place);
             assert!(
                 stop["to"] == *lit.to && (stop["from"].is_null() || stop["from"] == *lit.from),
@@ -229,9 +229,9 @@ fn a_student_acts_early_in_each_core_lesson() {
     let mut model = super::focus::played(open("quorum", 4));
     play(&mut model, LessonMsg::Onward);
     assert_eq!(card(&model).invitation.as_ref().and_then(|it| it.node), Some(0));
-    assert_eq!(model.scene().stage.nodes[0].state, NodeState::Up);
+    assert_eq!(model.depiction().stage.nodes[0].state, NodeState::Up);
     play(&mut model, LessonMsg::Onward);
-    assert_eq!(model.scene().stage.nodes[0].state, NodeState::Down);
+    assert_eq!(model.depiction().stage.nodes[0].state, NodeState::Down);
 }
 
 #[test]
@@ -312,7 +312,7 @@ fn a_wrong_idea_gets_its_own_reason() {
 fn a_delete_that_loses_makes_no_cart_old() {
     let mut model = open("clock-skew", 7);
     play(&mut model, via(1, 1, ClientMsg::Delete));
-    let stage = model.scene().stage.clone();
+    let stage = model.depiction().stage.clone();
     let mut marks = stage.nodes.iter().flat_map(|node| &node.marks);
     assert!(
         !marks.any(|mark| matches!(mark, Mark::Text(label) if label.text.contains(pieces::OLD)))
@@ -327,7 +327,7 @@ fn nothing_flies_before_it_is_taught() {
         update(&mut model, via(0, 0, ClientMsg::Get));
         (0..30).any(|_| {
             update(&mut model, TimeMsg::StepForward);
-            model.scene().stage.flights.iter().any(|it| it.label == FlightLabel::Repair)
+            model.depiction().stage.flights.iter().any(|it| it.label == FlightLabel::Repair)
         })
     };
     let mut file = file("any-node");

@@ -59,7 +59,7 @@ fn switching_on_and_off_gives_the_run_from_before() {
 #[test]
 fn a_link_chooses_it_and_the_page_refuses_what_does_not_fit() {
     let mut model = workbench("coordinator=client&versioning=last-write-wins");
-    assert!(model.scene().clients.iter().all(|it| it.asks_directly));
+    assert!(model.depiction().clients.iter().all(|it| it.asks_directly));
     let hints = ClusterMsg::SetKnob(Knob::HintedHandoff, KnobValue::Flag(true));
     for msg in [ClusterMsg::SetSloppy(true), hints] {
         update(&mut model, msg);

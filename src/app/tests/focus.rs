@@ -1,7 +1,7 @@
 //! A step's picture shows what its question is about, with the numbers that its text gives.
 
 use crate::app::{FileMsg, LessonMsg, Model, ViewMsg, update};
-use crate::scene::{CardTone, Label, LessonPart, Mark, Onward, Size};
+use crate::depiction::{CardTone, Label, LessonPart, Mark, Onward, Size};
 use crate::text::page::ring::Errand;
 use crate::text::page::{merging, pieces, version_view};
 
@@ -27,7 +27,7 @@ pub(super) fn played(mut model: Model) -> Model {
 
 pub(super) fn labels(model: &Model) -> Vec<Label> {
     let text = |mark: &Mark| if let Mark::Text(label) = mark { Some(label.clone()) } else { None };
-    model.scene().stage.drawing.marks().filter_map(text).collect()
+    model.depiction().stage.drawing.marks().filter_map(text).collect()
 }
 
 fn numbers(text: &str) -> Vec<u32> {
@@ -59,7 +59,7 @@ fn a_chart_shows_the_answer_only_after_the_question() {
             !before.contains(&answer) && drawn_numbers(&model).contains(&answer),
             "{name} {step}: {answer}"
         );
-        assert!(model.scene().strip.is_none());
+        assert!(model.depiction().strip.is_none());
     }
 }
 
@@ -67,8 +67,8 @@ fn a_chart_shows_the_answer_only_after_the_question() {
 fn every_request_gets_a_dot() {
     // Each opening's visits a second, times its seconds.
     for (name, visits) in [("slow-node", 25 * 4 + 25 * 5), ("stale-rate", 2 * 50 * 4)] {
-        let scene = played(at_step(name, 2)).scene();
-        let dots = scene.stage.drawing.marks().map(|mark| match mark {
+        let depiction = played(at_step(name, 2)).depiction();
+        let dots = depiction.stage.drawing.marks().map(|mark| match mark {
             Mark::Path { path, role: "solid" } => path.matches('M').count(),
             _ => 0,
         });
@@ -80,10 +80,10 @@ fn every_request_gets_a_dot() {
 fn a_question_hides_the_result_of_the_step_before() {
     let quorum = at_step("quorum", 3);
     assert_eq!(drawn_numbers(&quorum), [3, 1], "the new W and R");
-    assert_eq!(quorum.scene().stage.clients[0].tone, CardTone::Idle);
+    assert_eq!(quorum.depiction().stage.clients[0].tone, CardTone::Idle);
     let seat = at_step("last-seat", 3);
     assert_eq!(drawn_numbers(&seat), [12]);
-    assert!(seat.scene().stage.nodes.iter().all(|node| node.holds.is_empty()));
+    assert!(seat.depiction().stage.nodes.iter().all(|node| node.holds.is_empty()));
     let likes = at_step("counting-likes", 3);
     assert!(
         drawn_numbers(&likes).contains(&11)
@@ -114,8 +114,8 @@ fn the_ring_says_how_a_copy_arrived() {
     ] {
         let says_it = |mark: &Mark| matches!(mark, Mark::Text(it) if pieces::errand(errand).contains(&it.text.to_string()));
         let noted = |model: &Model| -> String {
-            let scene = model.scene();
-            scene
+            let depiction = model.depiction();
+            depiction
                 .stage
                 .nodes
                 .iter()

@@ -2,12 +2,12 @@
 
 mod risks;
 
+use crate::depiction::{Focus, Omit};
 use crate::dynamo::ids::OpId;
 use crate::export::{Element, FigureStyle, FigureWidth, Picture, figure};
 use crate::link;
 use crate::projection::{Selection, View};
 use crate::scenario;
-use crate::scene::{Focus, Omit};
 use crate::text::page::paper::{anchor, sorted_terms};
 use serde::Deserialize;
 use serde_json::Value;

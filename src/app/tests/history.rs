@@ -4,7 +4,7 @@ use super::focus::{at_step, labels, played};
 use crate::app::{
     BranchMsg, ClientMsg, FileMsg, HistoryMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update,
 };
-use crate::scene::{
+use crate::depiction::{
     BarEnd, Guarantee, Handle, HistoryAction, Hue, LessonPart, Point, Size, StageAction, StageView,
 };
 use crate::text::page::history::{self as words, RungAnswer, rung_button};
@@ -29,8 +29,8 @@ fn typed(text: &str) -> Model {
 }
 
 fn actions(model: &Model) -> Vec<(HistoryAction, String, bool)> {
-    let scene = model.scene();
-    let buttons = scene.stage.drawing.buttons.iter().filter_map(|it| match it.action {
+    let depiction = model.depiction();
+    let buttons = depiction.stage.drawing.buttons.iter().filter_map(|it| match it.action {
         StageAction::History(action) => {
             Some((action, it.label.to_string(), it.is_pressed == Some(true)))
         }
@@ -212,9 +212,9 @@ fn the_replicas_rows_end_with_what_each_replica_holds() {
         // A phone's stage, below the line with R and W.
         model.resize_stage(Size { width: 3_900, height: 3_030 });
         assert!(labels(&model).iter().any(|it| &*it.text == words::REPLICAS), "{step}");
-        let scene = model.scene();
+        let depiction = model.depiction();
         for (node, held) in ["A", "B", "C"].into_iter().zip(held) {
-            let said = &scene.stage.drawing.description;
+            let said = &depiction.stage.drawing.description;
             assert!(said.contains(&words::lane(node, &[held.to_owned()])), "{step}: {said}");
         }
     }
@@ -236,8 +236,8 @@ fn only_an_answered_step_in_a_partition_says_which_models_wait() {
 #[test]
 fn only_an_order_that_keeps_the_clock_gets_a_line() {
     for (step, has_line) in [(1, true), (2, false), (6, false), (8, false)] {
-        let scene = played(at_step("how-consistent", step)).scene();
-        let lines = scene.stage.drawing.below.iter().filter(|it| it.hue == Hue::Good);
+        let depiction = played(at_step("how-consistent", step)).depiction();
+        let lines = depiction.stage.drawing.below.iter().filter(|it| it.hue == Hue::Good);
         assert_eq!(lines.count() > 0, has_line, "{step}");
     }
 }

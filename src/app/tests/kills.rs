@@ -3,8 +3,8 @@
 use super::lecture::{after_cues, demo_named, open};
 use super::live::{ALICE, click, replicas, workbench};
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, update};
+use crate::depiction::{ReplicaAnswer, Subject, Unheard};
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::scene::{ReplicaAnswer, Subject, Unheard};
 use crate::sim::command::Command;
 
 /// Kills the coordinator of Alice's put while its copies are in flight.
@@ -70,13 +70,13 @@ fn copies_that_outlive_their_coordinator_show_among_many_siblings() {
     let put = model.history().world().next_op().0;
     kill_coordinator(&mut model);
     click(&mut model, TimeMsg::JumpToEnd);
-    let scene = model.scene();
+    let depiction = model.depiction();
     for node in replicas(&model).into_iter().map(usize::from) {
-        assert_eq!(scene.stage.nodes[node].holds.len(), 4);
-        let mut pieces = scene.stage.pieces.nodes[node].iter();
+        assert_eq!(depiction.stage.nodes[node].holds.len(), 4);
+        let mut pieces = depiction.stage.pieces.nodes[node].iter();
         assert!(pieces.any(|it| matches!(it.subject, Subject::Cart { write, .. } if write == put)));
     }
-    let asked = &scene.request.as_ref().expect("a request").coordinations[0].replicas;
+    let asked = &depiction.request.as_ref().expect("a request").coordinations[0].replicas;
     let unheard = asked.iter().filter(|it| it.answer == ReplicaAnswer::Unheard(Unheard::Stored));
     assert_eq!(unheard.count(), 2);
 }

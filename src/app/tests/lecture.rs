@@ -3,9 +3,11 @@
 use crate::app::examples::LECTURE;
 use crate::app::visit::WatchedVisit;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::depiction::{
+    End, Hue, Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView,
+};
 use crate::dynamo::message::Outcome;
 use crate::effort;
-use crate::scene::{End, Hue, Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView};
 use crate::sim::ledger::Ledger;
 use crate::text::page::gossip;
 use crate::text::page::workbench::split;
@@ -67,7 +69,7 @@ fn opening_another_run_ends_the_demo() {
 fn no_two_demos_open_with_the_same_point() {
     let mut points = BTreeMap::new();
     for (number, demo) in LECTURE.iter().enumerate() {
-        let text = after_cues(number, 1).scene().headline.clone().expect("a headline").text;
+        let text = after_cues(number, 1).depiction().headline.clone().expect("a headline").text;
         assert_eq!(points.insert(split(&text).0.to_owned(), number), None, "{}", demo.example.name);
     }
 }
@@ -77,7 +79,7 @@ fn a_demo_makes_its_point_only_while_it_is_as_written() {
     for (number, demo) in LECTURE.iter().enumerate() {
         for (cue, point) in demo.points.iter().enumerate().filter(|(_, it)| it.is_some()) {
             let shows =
-                |model: &Model| model.scene().headline.as_ref().map(|it| &*it.text) == *point;
+                |model: &Model| model.depiction().headline.as_ref().map(|it| &*it.text) == *point;
             for msg in [Msg::from(TimeMsg::StepBack), ClusterMsg::wipe(1).into()] {
                 let mut model = after_cues(number, cue + 1);
                 assert!(shows(&model), "demo {number}");
@@ -98,7 +100,7 @@ fn siblings_without_room_show_what_differs() {
     ] {
         update(&mut model, ViewMsg::Enlarge(needs == projector));
         update(&mut model, ViewMsg::FitStage(Size { width, height }, needs));
-        for node in model.scene().stage.nodes.iter() {
+        for node in model.depiction().stage.nodes.iter() {
             let shows = |text: &str| {
                 node.marks.iter().any(|mark| matches!(mark, Mark::Text(it) if &*it.text == text))
             };
@@ -167,8 +169,8 @@ fn with_stand_ins(view: StageView) -> Model {
 #[test]
 fn the_versions_view_shows_the_cart_of_each_node_with_a_copy() {
     let model = with_stand_ins(StageView::Versions);
-    let scene = model.scene();
-    let holders = Vec::from_iter(scene.stage.nodes.iter().filter(|it| !it.holds.is_empty()));
+    let depiction = model.depiction();
+    let holders = Vec::from_iter(depiction.stage.nodes.iter().filter(|it| !it.holds.is_empty()));
     assert!(holders.len() > 3);
     assert!(holders.iter().all(|it| {
         it.marks.iter().any(|mark| matches!(mark, Mark::Text(label) if label.role == "value"))
@@ -178,12 +180,12 @@ fn the_versions_view_shows_the_cart_of_each_node_with_a_copy() {
 #[test]
 fn the_history_colors_a_value_like_its_version() {
     let model = with_stand_ins(StageView::History);
-    let scene = model.scene();
-    let holds = with_stand_ins(StageView::Ring).scene().stage.nodes[0].holds.clone();
+    let depiction = model.depiction();
+    let holds = with_stand_ins(StageView::Ring).depiction().stage.nodes[0].holds.clone();
     assert_eq!(holds.len(), 2);
     for held in holds {
         let says = |mark: &Mark| matches!(mark, Mark::Text(it) if it.text.ends_with(&*held.text));
-        let shapes = scene.stage.drawing.above.iter().filter(|it| it.marks.iter().any(says));
+        let shapes = depiction.stage.drawing.above.iter().filter(|it| it.marks.iter().any(says));
         assert_eq!(Vec::from_iter(shapes.map(|it| it.hue)), [Hue::Version(held.color.unwrap())]);
     }
 }
@@ -195,7 +197,7 @@ fn a_stale_read_is_drawn_against_the_write_that_it_missed() {
     assert!(model.notices().is_empty(), "nobody went back in time");
     update(&mut model, TimeMsg::JumpToEnd);
     update(&mut model, ViewMsg::ShowView(StageView::Quorum));
-    let said = model.scene().stage.drawing.description.clone();
+    let said = model.depiction().stage.drawing.description.clone();
     assert!(said.contains("Alice") && !said.contains("both groups"), "{said}");
 }
 
@@ -214,8 +216,9 @@ fn a_demo_asks_before_it_tells() {
                 && !panel.title.contains(demo.example.title)
         );
     }
-    let said =
-        |cues| after_cues(demo_named("merging"), cues).scene().stage.drawing.description.clone();
+    let said = |cues| {
+        after_cues(demo_named("merging"), cues).depiction().stage.drawing.description.clone()
+    };
     assert_eq!([1, 2].map(|cues| said(cues).ends_with("?.")), [true, false], "{}", said(1));
 }
 
@@ -231,8 +234,8 @@ fn no_view_calls_a_request_refused_that_reached_no_node() {
         assert!(ledger.iter().any(|it| it.is_unsent()), "{name}");
         for view in [StageView::Ring, StageView::Quorum, StageView::Versions, StageView::History] {
             update(&mut model, ViewMsg::ShowView(view));
-            let scene = model.scene();
-            let shown = format!("{:?} {:?}", scene.stage, scene.headline).to_lowercase();
+            let depiction = model.depiction();
+            let shown = format!("{:?} {:?}", depiction.stage, depiction.headline).to_lowercase();
             assert!(!shown.contains(REFUSED), "{name} in {view:?}");
         }
     }
@@ -248,7 +251,7 @@ fn a_transaction_that_timed_out_awaits_no_replica() {
     for op in ledger.iter().map(|it| it.op.0) {
         model.run.selection.request = Some(op);
         model.run.refresh();
-        let card = model.scene().request.clone().expect("a card");
+        let card = model.depiction().request.clone().expect("a card");
         let failed = card.coordinations.iter().filter(|it| it.outcome == RequestOutcome::Unknown);
         for replica in failed.flat_map(|it| &it.replicas) {
             assert_ne!(replica.answer, ReplicaAnswer::Awaited);
@@ -262,7 +265,7 @@ fn a_transaction_that_timed_out_awaits_no_replica() {
 fn watching_a_visit_leaves_the_demo_where_it_was() {
     let mut model = after_cues(demo_named("shop"), 2);
     let before = model.demo_panel().expect("a demo").state;
-    let (second, _) = model.scene().strip.as_ref().and_then(|it| it.worst).expect("a failure");
+    let (second, _) = model.depiction().strip.as_ref().and_then(|it| it.worst).expect("a failure");
     update(&mut model, crate::app::VisitMsg::Watch(second));
     assert!(WatchedVisit::of(model.run()).is_some());
     assert_eq!(model.demo_panel().expect("a demo").state, before);
@@ -273,7 +276,9 @@ fn a_node_without_a_majority_wears_no_crown() {
     let mut model = Model::new();
     open(&mut model, "preset=dynamodb&nodes=3".to_owned());
     let crowned = |model: &Model| {
-        Vec::from_iter(model.scene().stage.nodes.iter().filter(|it| it.role.leads).map(|it| it.id))
+        Vec::from_iter(
+            model.depiction().stage.nodes.iter().filter(|it| it.role.leads).map(|it| it.id),
+        )
     };
     let leader = crowned(&model);
     let alone = (leader[0] + 1) % 3;
@@ -294,7 +299,7 @@ fn a_follower_in_the_second_row_has_an_arrow() {
     let mut model = Model::new();
     model.resize_stage(Size { width: 4_000, height: 5_000 });
     open(&mut model, "preset=mysql&nodes=8".to_owned());
-    let stage = &model.scene().stage;
+    let stage = &model.depiction().stage;
     assert!(stage.nodes[7].area.top > stage.nodes[1].area.bottom());
     assert_eq!(stage.drawing.below.iter().filter(|it| !it.marks.is_empty()).count(), 7);
 }
@@ -322,7 +327,7 @@ fn a_partitions_tag_never_stands_among_the_nodes_of_one_side() {
             ),
         );
         update(&mut model, TimeMsg::JumpToEnd);
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         assert_ne!(stage.nodes[0].group, stage.nodes[1].group);
         let Some(tag) = stage.partition_tag.as_ref().map(|it| it.area.middle()) else { continue };
         let row = stage.nodes.iter().map(|it| it.area.top).filter(|top| *top > tag.y).min();
@@ -339,7 +344,7 @@ fn a_hint_that_would_lose_keeps_no_delete_alive() {
         for _ in 0..200 {
             update(&mut model, TimeMsg::Frame(100_000));
         }
-        model.scene().versions.lost.len()
+        model.depiction().versions.lost.len()
     };
     assert_eq!([lost(&[]), lost(&[2])], [2, 2]);
 }

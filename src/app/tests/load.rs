@@ -7,11 +7,11 @@ use crate::app::{
 };
 use crate::check::leader_replay::LeaderReplay;
 use crate::check::why::{Fact, Inquiry, Question};
+use crate::depiction::{Bottleneck, Focus, Mark, Size, StageView};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::limits::RUN_BYTES_MAX;
 use crate::projection::load::{load, scored};
-use crate::scene::{Bottleneck, Focus, Mark, Size, StageView};
 use crate::sim::traffic::{Closing, Shop, Totals, Traffic};
 use crate::time::SimDuration;
 
@@ -49,7 +49,7 @@ fn bottleneck(model: &Model) -> Option<Bottleneck> {
 }
 
 fn headline(model: &Model) -> String {
-    model.scene().headline.as_ref().expect("a headline").text.to_string()
+    model.depiction().headline.as_ref().expect("a headline").text.to_string()
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn the_log_and_why_show_the_waiting() {
         pass(&mut model, 2_500);
         let inquiry = Inquiry::explain(model.history(), model.time(), Question::Reply(OpId(0)));
         assert!(names_a_queue(&inquiry.expect("an answer")), "{preset}");
-        assert!(model.scene().account.iter().any(|line| line.text.contains("jobs waiting")));
+        assert!(model.depiction().account.iter().any(|line| line.text.contains("jobs waiting")));
         // A failed visit has the same cause.
         update(&mut model, VisitMsg::Watch(2));
         update(&mut model, TimeMsg::JumpToEnd);
@@ -161,7 +161,7 @@ fn the_timeline_marks_the_lanes_of_the_nodes_that_had_a_job() {
     update(&mut model, LoadMsg::SetCapacity(Some(100)));
     update(&mut model, Msg::Client(0, ClientMsg::Get));
     update(&mut model, TimeMsg::JumpToEnd);
-    let lanes = &model.scene().timeline.lanes;
+    let lanes = &model.depiction().timeline.lanes;
     assert_eq!(lanes.iter().filter(|lane| !lane.waits.is_empty()).count(), 3);
 }
 
@@ -202,7 +202,7 @@ fn the_plot_fits_every_stage_and_a_point_starts_its_run() {
     assert!(slices > 10);
     for (width, height) in [(1_090, 520), (720, 300), (390, 300), (560, 190), (320, 240)] {
         model.resize_stage(Size { width: width * 10, height: height * 10 });
-        let stage = model.scene().stage.clone();
+        let stage = model.depiction().stage.clone();
         let texts = stage
             .drawing
             .marks()

@@ -14,7 +14,7 @@ fn send(model: &mut Model, client: u16, msg: impl Into<ClientMsg>) {
 #[test]
 fn a_key_keeps_its_type_and_the_saved_run_repeats_it() {
     let mut model = Model::new();
-    assert_eq!(model.scene().clients[0].form.offered, [DataType::Plain]);
+    assert_eq!(model.depiction().clients[0].form.offered, [DataType::Plain]);
     update(&mut model, FileMsg::ChoosePreset("riak"));
     send(&mut model, 0, UpdateMsg::ChooseType(DataType::Set));
     assert_eq!(*model.run().forms().data_types(), [DataType::Set; 2]);
@@ -22,7 +22,7 @@ fn a_key_keeps_its_type_and_the_saved_run_repeats_it() {
     send(&mut model, 1, ClientMsg::PutOrAsk);
     send(&mut model, 0, UpdateMsg::Remove("eggs".into()));
     send(&mut model, 0, ClientMsg::Get);
-    assert_eq!(model.scene().clients[0].form.items, ["jam".into()]);
+    assert_eq!(model.depiction().clients[0].form.items, ["jam".into()]);
 
     let before = model.history().done().len();
     send(&mut model, 0, ClientMsg::Delete);
@@ -32,7 +32,7 @@ fn a_key_keeps_its_type_and_the_saved_run_repeats_it() {
     assert_eq!(&*model.drafts()[1].key, "likes");
     send(&mut model, 1, UpdateMsg::Decrement);
     send(&mut model, 0, ClientMsg::Get);
-    assert_eq!(model.scene().clients[0].form.total, Some(-1));
+    assert_eq!(model.depiction().clients[0].form.total, Some(-1));
 
     let saved = scenario::parse(&model.saved_run()).expect("a file");
     let again = scenario::play(&saved).history;

@@ -3,7 +3,7 @@
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update,
 };
-use crate::scene::{FlightStatus, MessageEnd, RequestOutcome};
+use crate::depiction::{FlightStatus, MessageEnd, RequestOutcome};
 use crate::text::{log, page};
 use crate::time::SimTime;
 
@@ -18,8 +18,8 @@ fn frames(model: &mut Model) {
 }
 
 fn waiting(model: &Model) -> Vec<u64> {
-    let scene = model.scene();
-    let held = scene.stage.flights.iter().filter(|flight| flight.status == FlightStatus::Held);
+    let depiction = model.depiction();
+    let held = depiction.stage.flights.iter().filter(|flight| flight.status == FlightStatus::Held);
     held.map(|flight| flight.id).collect()
 }
 
@@ -45,7 +45,7 @@ fn time_stands_still_until_the_next_message_is_delivered() {
         update(&mut model, ClusterMsg::DeliverNext);
         frames(&mut model);
     }
-    let request = model.scene().request.clone().expect("a put");
+    let request = model.depiction().request.clone().expect("a put");
     assert_eq!(request.outcome, RequestOutcome::Ok);
 }
 
@@ -65,9 +65,9 @@ fn ending_manual_delivery_releases_held_messages() {
     assert!(saved.contains(r#""hold": "all""#) || saved.contains(r#""hold":"all""#), "{saved}");
     update(&mut model, ClusterMsg::hold_all(false));
     assert_eq!(waiting(&model), [0_u64; 0]);
-    assert!(model.scene().in_flight > 0, "released messages still take time to arrive");
+    assert!(model.depiction().in_flight > 0, "released messages still take time to arrive");
     frames(&mut model);
-    assert_eq!(model.scene().request.clone().expect("a put").outcome, RequestOutcome::Ok);
+    assert_eq!(model.depiction().request.clone().expect("a put").outcome, RequestOutcome::Ok);
     let mut other = Model::new();
     update(&mut other, FileMsg::OpenText(model.saved_run()));
     update(&mut other, TimeMsg::JumpToEnd);
@@ -83,11 +83,11 @@ fn in_a_read_only_run_dropping_a_past_message_creates_a_branch() {
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);
     let (end, events) = (model.time(), model.history().whole_trace().len());
-    let sent = model.scene().timeline.strokes[1].id;
+    let sent = model.depiction().timeline.strokes[1].id;
     update(&mut model, super::ViewMsg::SelectMessage(Some(sent)));
-    assert!(model.scene().message.as_ref().is_some_and(|message| message.has_happened));
+    assert!(model.depiction().message.as_ref().is_some_and(|message| message.has_happened));
     update(&mut model, Msg::Message(sent, MessageMsg::NeverHappened));
-    let message = model.scene().message.clone().expect("the message is still selected");
+    let message = model.depiction().message.clone().expect("the message is still selected");
     assert!(matches!(message.end, MessageEnd::Lost(_)), "{message:?}");
     assert!(model.time() < end && message.sent <= model.time());
     let branches = model.branches().branches;
@@ -103,18 +103,19 @@ fn changing_branches_deselects_a_reused_message_id() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);
-    let last = model.scene().timeline.strokes.last().map(|stroke| stroke.id).expect("a put sends");
+    let last =
+        model.depiction().timeline.strokes.last().map(|stroke| stroke.id).expect("a put sends");
     update(&mut model, super::ViewMsg::SelectMessage(Some(last)));
-    assert!(model.scene().message.is_some());
+    assert!(model.depiction().message.is_some());
     update(&mut model, TimeMsg::JumpToStart);
     update(&mut model, Msg::Client(1, ClientMsg::Put));
     frames(&mut model);
-    let sent = |model: &Model| model.scene().timeline.strokes.iter().any(|one| one.id == last);
+    let sent = |model: &Model| model.depiction().timeline.strokes.iter().any(|one| one.id == last);
     assert!(sent(&model), "another message has its number");
-    assert!(model.scene().message.is_none());
+    assert!(model.depiction().message.is_none());
     update(&mut model, super::ViewMsg::SelectMessage(Some(last)));
     update(&mut model, BranchMsg::Switch(0));
-    assert!(sent(&model) && model.scene().message.is_none());
+    assert!(sent(&model) && model.depiction().message.is_none());
 }
 
 #[test]
@@ -122,9 +123,9 @@ fn arrival_times_can_be_relative_or_absolute() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     update(&mut model, TimeMsg::StepForward);
-    let id = model.scene().stage.flights[0].id;
+    let id = model.depiction().stage.flights[0].id;
     update(&mut model, super::ViewMsg::SelectMessage(Some(id)));
-    let end = |model: &Model| model.scene().message.as_ref().map(|message| message.end);
+    let end = |model: &Model| model.depiction().message.as_ref().map(|message| message.end);
     let Some(MessageEnd::Arrives(before)) = end(&model) else {
         panic!("expected a message in flight")
     };

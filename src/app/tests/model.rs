@@ -2,7 +2,7 @@
 
 use crate::app::state::header::Header;
 use crate::app::{Model, ViewMsg, update};
-use crate::scene::Size;
+use crate::depiction::Size;
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;

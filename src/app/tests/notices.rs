@@ -2,7 +2,7 @@
 
 use super::live::{ALICE, last_notice, request, workbench};
 use crate::app::{BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, update};
-use crate::scene::End;
+use crate::depiction::End;
 use crate::text::log;
 
 #[test]

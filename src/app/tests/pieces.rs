@@ -11,12 +11,12 @@ mod truth;
 mod views;
 mod wide;
 
-use crate::effort;
-use crate::projection::{SceneCache, Selection, View};
-use crate::scenario;
-use crate::scene::{
+use crate::depiction::{
     Mark, NodeLook, NodeStatus, Piece, Size, Stage, StageNeeds, StageView, Subject,
 };
+use crate::effort;
+use crate::projection::{DepictionCache, Selection, View};
+use crate::scenario;
 use crate::sim::history::{Cursor, History};
 use runs::Dice;
 use serde_json::{Value, json};
@@ -33,7 +33,7 @@ fn play(file: &Value) -> History {
     history
 }
 
-fn stage_of(cache: &mut SceneCache, history: &History, selection: &Selection) -> Stage {
+fn stage_of(cache: &mut DepictionCache, history: &History, selection: &Selection) -> Stage {
     cache.stage(&View { history, time: history.world().now(), selection })
 }
 
@@ -96,7 +96,7 @@ struct Survey {
 
 impl Survey {
     fn check(&mut self, history: &mut History, selection: &Selection, run: &str) {
-        let mut cache = SceneCache::default();
+        let mut cache = DepictionCache::default();
         let mut before = None;
         let mut first_steps = BTreeMap::new();
         let steps = if selection.view == StageView::Ring { 60 } else { 24 };
@@ -178,7 +178,7 @@ fn six_nodes(script: Value) -> (History, Stage) {
 fn at_end(file: &Value) -> (History, Stage) {
     let history = play(file);
     let stage = stage_of(
-        &mut SceneCache::default(),
+        &mut DepictionCache::default(),
         &history,
         &Selection { key: KEY.into(), ..Selection::default() },
     );
@@ -246,7 +246,7 @@ fn a_later_crash_leaves_a_refusals_count_alone() {
         &json!({"version": 1, "cluster": cluster, "network": "manual", "clients": ["Alice"], "script": script}),
     );
     let selection = Selection { key: KEY.into(), request: Some(0), ..Selection::default() };
-    let stage = stage_of(&mut SceneCache::default(), &history, &selection);
+    let stage = stage_of(&mut DepictionCache::default(), &history, &selection);
     assert_eq!(stage.nodes[0].status, Some(NodeStatus::Refused { needed: 3, up: Some(2) }));
 }
 

@@ -9,10 +9,10 @@ use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, MergeChoice, Model, Msg, PutAnswer,
     TimeMsg, UpdateMsg, update,
 };
+use crate::depiction::{Activity, End, LessonCard, LessonPart, PuzzleCard};
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
 use crate::effort;
-use crate::scene::{Activity, End, LessonCard, LessonPart, PuzzleCard};
 use crate::time::SimDuration;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -100,8 +100,8 @@ impl Learner {
     }
 
     fn client(&self, name: &Value) -> u16 {
-        let scene = self.model.scene();
-        let client = scene.clients.iter().find(|client| name == &*client.name);
+        let depiction = self.model.depiction();
+        let client = depiction.clients.iter().find(|client| name == &*client.name);
         client.unwrap_or_else(|| panic!("{}: no client {name}", self.place)).id
     }
 
@@ -139,7 +139,7 @@ impl Learner {
 
     /// Plays while `goes_on` is true and the run is moving.
     fn play(&mut self, goes_on: impl Fn(&Model) -> bool) {
-        let holds = |model: &Model| card(model).onward == crate::scene::Onward::PlayOn;
+        let holds = |model: &Model| card(model).onward == crate::depiction::Onward::PlayOn;
         while (self.model.is_moving() || holds(&self.model)) && goes_on(&self.model) {
             if holds(&self.model) {
                 update(&mut self.model, LessonMsg::Onward);
@@ -238,8 +238,11 @@ impl Learner {
             }
             "run_until" if what == "idle" => self.play(|_| true),
             "run_until" => self.play(|model| {
-                let scene = model.scene();
-                scene.clients.iter().any(|client| matches!(client.activity, Activity::Waiting(_)))
+                let depiction = model.depiction();
+                depiction
+                    .clients
+                    .iter()
+                    .any(|client| matches!(client.activity, Activity::Waiting(_)))
             }),
             _ => panic!("{}: a learner cannot do {step}", self.place),
         }
@@ -252,7 +255,7 @@ impl Learner {
             self.take(step);
         }
         self.play(|_| true);
-        if card(&self.model).onward == crate::scene::Onward::Play {
+        if card(&self.model).onward == crate::depiction::Onward::Play {
             update(&mut self.model, LessonMsg::Onward);
             self.play(|_| true);
         }
@@ -363,11 +366,11 @@ fn a_move_that_would_abandon_a_comparison_is_not_spent() {
 
 #[test]
 fn the_picture_credits_what_happened() {
-    let said = |learner: &Learner| learner.model.scene().stage.drawing.description.to_string();
+    let said = |learner: &Learner| learner.model.depiction().stage.drawing.description.to_string();
     let mut repairs = Learner::at("strong-consistency", 99);
     update(&mut repairs.model, LessonMsg::Back);
     assert!(repairs.solves_by(&json!([{"set": {"read_repair": "blocking"}}])));
-    let story = repairs.model.scene().stage.sequence.as_ref().unwrap().story.clone();
+    let story = repairs.model.depiction().stage.sequence.as_ref().unwrap().story.clone();
     assert!(story.iter().any(|(_, sentence)| sentence.contains("repair")), "{story:?}");
 
     let mut deletes = Learner::at("clock-skew", 99);

@@ -12,10 +12,10 @@ use crate::app::{
     update,
 };
 use crate::check::risks::Risk;
+use crate::depiction::StageView;
 use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
 use crate::effort;
-use crate::scene::StageView;
 use crate::sim::story::Direction;
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
@@ -244,7 +244,7 @@ fn a_step_after_a_reload_goes_in_below_the_open_row() {
         tab.send(StoryMsg::Toggle(list(&tab).rows[row].id));
         let mut copy = tab.reopened(how);
         assert_eq!(list(&copy).begun, row + 1, "{how:?}");
-        assert_eq!(copy.model.scene().headline, tab.model.scene().headline, "{how:?}");
+        assert_eq!(copy.model.depiction().headline, tab.model.depiction().headline, "{how:?}");
         if how == Reopening::Reload {
             assert_eq!(list(&copy).open.map(|it| it.id), Some(list(&copy).rows[row].id));
         }

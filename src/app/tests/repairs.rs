@@ -2,9 +2,9 @@
 
 use super::live::{ALICE, BOB, click, replicas, request, workbench};
 use crate::app::{ClientMsg, ClusterMsg, Model, Msg, ViewMsg, update};
+use crate::depiction::{Mark, Size, StageView, Subject};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
-use crate::scene::{Mark, Size, StageView, Subject};
 use crate::text::log;
 use crate::text::page::{pieces, ring::Errand};
 
@@ -25,8 +25,8 @@ fn read_after_outage(r: u8) -> (Model, usize) {
 }
 
 fn words_on(model: &Model, node: usize, is_meant: fn(&Subject) -> bool) -> String {
-    let scene = model.scene();
-    let pieces = scene.stage.pieces.nodes[node].iter().filter(|it| is_meant(&it.subject));
+    let depiction = model.depiction();
+    let pieces = depiction.stage.pieces.nodes[node].iter().filter(|it| is_meant(&it.subject));
     let marks = pieces.flat_map(|it| &it.marks);
     let texts =
         marks.filter_map(|it| if let Mark::Text(label) = it { Some(&*label.text) } else { None });
@@ -70,9 +70,10 @@ fn a_repaired_node_shows_what_it_answered_beside_what_it_holds() {
 fn the_result_stays_the_headline_and_the_repair_follows_it() {
     for r in [1, 2, 3] {
         let (model, behind) = read_after_outage(r);
-        let scene = model.scene();
-        let headline = &scene.headline.as_ref().expect("a headline").text;
-        let repair = log::with_repair("", Errand::ReadRepair, &[&scene.stage.nodes[behind].name]);
+        let depiction = model.depiction();
+        let headline = &depiction.headline.as_ref().expect("a headline").text;
+        let repair =
+            log::with_repair("", Errand::ReadRepair, &[&depiction.stage.nodes[behind].name]);
         let result = headline.strip_suffix(&repair.expect("a sentence"));
         assert!(result.is_some_and(|it| it.contains("Bob")), "R = {r}: {headline}");
     }
@@ -88,7 +89,7 @@ fn a_get_says_that_it_read_a_put_which_had_timed_out() {
     click(&mut model, ClusterMsg::RestartAll);
     click(&mut model, ClusterMsg::SetQuorum { n: 3, r: 3, w: 2 });
     request(&mut model, BOB, ClientMsg::Get);
-    let headline = model.scene().headline.clone().expect("a headline").text;
+    let headline = model.depiction().headline.clone().expect("a headline").text;
     assert!(
         headline.starts_with(&log::read_unconfirmed("Bob", &Value::cart(["milk"]))),
         "{headline}"

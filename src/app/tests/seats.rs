@@ -2,7 +2,7 @@
 
 use super::focus::{at_step, labels, played};
 use crate::app::{ClientMsg, FileMsg, Model, Msg, TimeMsg, update};
-use crate::scene::{Activity, Area, CardTone, RequestOutcome};
+use crate::depiction::{Activity, Area, CardTone, RequestOutcome};
 use crate::text::page::conditions::{AttemptEnd, ballot, unfinished};
 
 fn names(model: &Model) -> Vec<String> {
@@ -19,18 +19,21 @@ fn no_retry_sells_a_seat_twice() {
         let commands = model.history().commands().len();
         update(&mut model, Msg::Client(0, msg));
         update(&mut model, TimeMsg::JumpToEnd);
-        let scene = model.scene();
+        let depiction = model.depiction();
         assert_eq!(model.history().commands().len(), commands + 1);
-        assert!(matches!(scene.clients[0].activity, Activity::Ended(_, RequestOutcome::Refused)));
-        assert!(scene.stage.nodes.iter().all(|node| &*node.holds[0].text == "Bob"));
+        assert!(matches!(
+            depiction.clients[0].activity,
+            Activity::Ended(_, RequestOutcome::Refused)
+        ));
+        assert!(depiction.stage.nodes.iter().all(|node| &*node.holds[0].text == "Bob"));
     }
     assert_eq!(names(&at_step("last-seat", 6)), ["Alice", "Bob"]);
 }
 
 #[test]
 fn an_overwritten_booking_is_marked() {
-    let scene = played(at_step("last-seat", 2)).scene();
-    assert_eq!([0, 1].map(|at| scene.stage.clients[at].tone), [CardTone::Bad, CardTone::Good]);
+    let depiction = played(at_step("last-seat", 2)).depiction();
+    assert_eq!([0, 1].map(|at| depiction.stage.clients[at].tone), [CardTone::Bad, CardTone::Good]);
 }
 
 #[test]
@@ -63,5 +66,5 @@ fn a_plain_put_leaves_the_puzzles_proposal_in_view() {
     let mut model = at_step("paxos", 6);
     update(&mut model, Msg::Client(1, ClientMsg::Put));
     update(&mut model, TimeMsg::JumpToEnd);
-    assert!(model.scene().stage.drawing.description.contains(&unfinished("Alice")));
+    assert!(model.depiction().stage.drawing.description.contains(&unfinished("Alice")));
 }

@@ -27,7 +27,7 @@ fn traffic_plays_in_real_time_with_frames_and_with_beats() {
     update(&mut calm, TimeMsg::Tick);
     for model in [smooth, calm] {
         assert_eq!(model.time(), SimTime(2_000_000));
-        assert!(model.scene().stage.flights.is_empty());
+        assert!(model.depiction().stage.flights.is_empty());
     }
 }
 
@@ -39,10 +39,14 @@ fn a_named_clients_request_plays_in_slow_motion() {
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     watch(&mut model, 10);
     assert!(model.time().since(before).as_us() <= 10_000);
-    assert!(model.scene().stage.key_dot().is_some() && !model.scene().stage.flights.is_empty());
+    assert!(
+        model.depiction().stage.key_dot().is_some() && !model.depiction().stage.flights.is_empty()
+    );
     watch(&mut model, 130);
     assert!(model.history().world().clients()[0].ended.is_some());
-    assert!(model.scene().stage.key_dot().is_none() && !model.scene().stage.trips.is_empty());
+    assert!(
+        model.depiction().stage.key_dot().is_none() && !model.depiction().stage.trips.is_empty()
+    );
 }
 
 #[test]
@@ -67,7 +71,7 @@ fn a_link_gives_the_same_numbers_in_the_page_and_in_the_report() {
     let mut other = Model::new();
     update(&mut other, FileMsg::OpenText(model.link()));
     assert_eq!((other.notices(), other.history().cursor()), (&[][..], model.history().cursor()));
-    assert_eq!(other.scene().strip, model.scene().strip);
+    assert_eq!(other.depiction().strip, model.depiction().strip);
 
     let played = scenario::play(&scenario::parse(&model.saved_run()).expect("a saved run"));
     let printed = &serde_json::to_value(report(&played)).expect("JSON")["traffic"];
@@ -106,10 +110,10 @@ fn nodes_that_leave_together_are_reported_together() {
     update(&mut model, TimeMsg::Play);
     watch(&mut model, 50);
     assert_eq!(model.history().world().cluster().view.members.len(), 6);
-    let scene = model.scene();
-    let headline = &scene.headline.as_ref().expect("a headline").text;
+    let depiction = model.depiction();
+    let headline = &depiction.headline.as_ref().expect("a headline").text;
     assert!(headline.starts_with(&crate::text::log::list(&["G", "H", "I"])), "{headline}");
-    let marks = &scene.strip.as_ref().expect("a strip").marks;
+    let marks = &depiction.strip.as_ref().expect("a strip").marks;
     assert!(matches!(&marks[..], [only] if only.lines.concat().contains('3')), "{marks:?}");
 }
 

@@ -1,9 +1,9 @@
 //! Tests how **Store 300 carts** affects the clients, Undo and a wiped node.
 
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::depiction::StageView;
 use crate::dynamo::policy::PRESETS;
 use crate::export::svg;
-use crate::scene::StageView;
 
 fn act(model: &mut Model, msg: impl Into<Msg>) {
     update(model, msg);
@@ -19,7 +19,7 @@ fn stored_carts_change_nothing_about_the_clients_first_requests() {
             act(&mut model, ClusterMsg::Fill(carts));
             let results = [(0, ClientMsg::Put), (1, ClientMsg::Get)].map(|(client, msg)| {
                 act(&mut model, Msg::Client(client, msg));
-                model.scene().headline.clone().expect("a headline").tone
+                model.depiction().headline.clone().expect("a headline").tone
             });
             let mut opened = Model::new();
             update(&mut opened, FileMsg::OpenText(model.link()));
@@ -41,7 +41,7 @@ fn storing_carts_is_one_step_for_undo_and_redo() {
     let mut model = Model::new();
     let stored = |model: &Model| model.history().world().stored_keys().len();
     act(&mut model, ClusterMsg::Fill(50));
-    assert!(model.scene().headline.as_ref().is_some_and(|it| it.text.contains("50")));
+    assert!(model.depiction().headline.as_ref().is_some_and(|it| it.text.contains("50")));
     for _ in 0..2 {
         assert_eq!(stored(&model), 50);
         update(&mut model, BranchMsg::Undo);
@@ -62,10 +62,10 @@ fn a_wiped_node_says_how_many_of_its_carts_are_back() {
     let part = format!("{} of {had}", stored(&model));
     for view in [StageView::Ring, StageView::Repair] {
         update(&mut model, ViewMsg::ShowView(view));
-        assert!(svg(&model.scene()).contains(&part), "{view:?}");
+        assert!(svg(&model.depiction()).contains(&part), "{view:?}");
     }
     act(&mut model, ClusterMsg::Compare { node: 3, peer: 2 });
     act(&mut model, ClusterMsg::Compare { node: 0, peer: 2 });
     assert_eq!(stored(&model), had);
-    assert!(!svg(&model.scene()).contains(&format!(" of {had}")));
+    assert!(!svg(&model.depiction()).contains(&format!(" of {had}")));
 }

@@ -22,11 +22,11 @@ use crate::app::{
     BranchMsg, ClientMsg, ClusterDraft, ClusterMsg, FileMsg, MergeChoice, Model, Msg, WaitMsg,
     WhyMsg, update,
 };
+use crate::depiction::{Action, CardTone, Lock};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::limits::BRANCHES_MAX;
-use crate::scene::{Action, CardTone, Lock};
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::story::Timing;
 use crate::text::log;
@@ -130,7 +130,7 @@ fn a_longer_wait_brings_the_deleted_value_back() {
     assert!(verdicts(&model).contains(&"returned-key"));
     let changed = Vec::from_iter(rows(&model).iter().map(|it| it.old_result.is_some()));
     assert!(changed[5] && !changed[0]);
-    assert_eq!(model.scene().headline.as_ref().map(|it| it.tone), Some(CardTone::Warning));
+    assert_eq!(model.depiction().headline.as_ref().map(|it| it.tone), Some(CardTone::Warning));
     let wait = rows(&model)[3].id;
     update(&mut model, StoryMsg::Toggle(wait));
     assert!(
@@ -292,7 +292,7 @@ fn settings_in_the_bar_make_one_row_and_can_move_to_the_setup_and_back() {
 fn presses_on_one_clock_make_one_row() {
     let mut model = merged_siblings();
     for (offset_us, count) in [(1_000_000, 5), (2_000_000, 5), (0, 4)] {
-        click(&mut model, ClusterMsg::set_clock(crate::scene::End::Node(1), offset_us));
+        click(&mut model, ClusterMsg::set_clock(crate::depiction::End::Node(1), offset_us));
         assert_eq!(rows(&model).len(), count);
     }
 }
@@ -302,7 +302,7 @@ fn a_replay_shows_its_end_even_if_an_earlier_result_changed() {
     let mut model = stale_read();
     request(&mut model, ALICE, ClientMsg::Put);
     set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 2, w: 2 });
-    assert_eq!(model.scene().request.as_ref().map(|it| it.op), Some(3));
+    assert_eq!(model.depiction().request.as_ref().map(|it| it.op), Some(3));
     assert!(model.occasion().highlight.is_none());
     assert!(rows(&model).iter().any(|it| it.request == Some(2) && it.old_result.is_some()));
 }
@@ -445,8 +445,8 @@ fn every_choice_of_every_action_adds_a_step() {
 #[test]
 fn a_row_has_its_part_of_the_sequence_view() {
     let mut model = merged_siblings();
-    update(&mut model, crate::app::ViewMsg::ShowView(crate::scene::StageView::Sequence));
-    let sequence = model.scene().stage.sequence.clone().expect("a diagram");
+    update(&mut model, crate::app::ViewMsg::ShowView(crate::depiction::StageView::Sequence));
+    let sequence = model.depiction().stage.sequence.clone().expect("a diagram");
     for (row, request) in rows(&model).iter().zip(requests(&model)) {
         let area = sequence.area_of(&row.events);
         let reply = sequence.x_of(request.completed_event.expect("a reply"));

@@ -1,9 +1,9 @@
 //! Tests how the page displays the shop's traffic.
 
+use crate::depiction::{CardTone, Depiction, Hue};
 use crate::projection::shop::Outage;
-use crate::projection::{SceneCache, Selection, View, scene};
+use crate::projection::{DepictionCache, Selection, View, depiction};
 use crate::scenario;
-use crate::scene::{CardTone, Hue, Scene};
 use crate::sim::history::History;
 use crate::sim::traffic::{Fate, Phase};
 use crate::time::SimTime;
@@ -27,9 +27,9 @@ fn shop_until(end: &str, mut cluster: Value, steps: Value) -> History {
     scenario::play(&scenario::parse(&file.to_string()).expect("a well-formed file")).history
 }
 
-fn now(history: &History) -> Scene {
+fn now(history: &History) -> Depiction {
     let selection = Selection { key: "cart:42".into(), ..Selection::default() };
-    scene(&View { history, time: history.world().now(), selection: &selection })
+    depiction(&View { history, time: history.world().now(), selection: &selection })
 }
 
 #[test]
@@ -81,18 +81,18 @@ fn in_a_partition_the_ring_marks_the_carts_that_no_side_serves() {
 fn the_figures_count_the_whole_seconds_since_the_last_change() {
     let steps = json!([{"at": "500ms", "crash": ["B"]}, {"at": "1500ms", "crash": ["C"]}]);
     let history = shop(json!({"quorum_mode": "strict"}), steps);
-    let (scene, seconds) = (now(&history), history.world().shop().expect("a shop").seconds());
-    let strip = scene.strip.expect("a strip");
+    let (depiction, seconds) = (now(&history), history.world().shop().expect("a shop").seconds());
+    let strip = depiction.strip.expect("a strip");
     let counts = strip.figures.as_ref().expect("figures").counts.each_ref().map(|it| it.count);
     let (third, fourth) = (&seconds[2].totals, &seconds[3].totals);
     assert_eq!(counts, [third.saved + fourth.saved, third.not_saved + fourth.not_saved, 0, 0]);
     assert_eq!(strip.marks.iter().map(|mark| mark.place).collect::<Vec<_>>(), [75, 25]);
     assert_eq!(strip.worst, Some((4, Fate::NotSaved)));
-    assert_eq!(scene.headline.expect("a headline").tone, CardTone::Warning);
+    assert_eq!(depiction.headline.expect("a headline").tone, CardTone::Warning);
 }
 
 #[test]
-fn a_scene_is_the_same_however_it_was_reached() {
+fn a_depiction_is_the_same_however_it_was_reached() {
     let steps = json!([
         {"at": "1s", "set": {"quorum": {"n": 3, "r": 1, "w": 1}}},
         {"at": "1500ms", "crash": ["B"]},
@@ -100,13 +100,13 @@ fn a_scene_is_the_same_however_it_was_reached() {
         {"at": "3s", "restart": ["B"]},
         {"at": "4200ms", "traffic": false},
     ]);
-    let (mut history, mut cache) = (shop(json!({}), steps), SceneCache::default());
+    let (mut history, mut cache) = (shop(json!({}), steps), DepictionCache::default());
     let selection = Selection { key: "cart:42".into(), ..Selection::default() };
     for ms in (0..5_000).step_by(130).chain([900, 4_900, 0, 2_510]) {
         let time = SimTime(ms * 1_000);
         history.seek_time(time);
         let view = View { history: &history, time, selection: &selection };
-        assert!(cache.scene(&view) == scene(&view), "at {ms} ms");
+        assert!(cache.depiction(&view) == depiction(&view), "at {ms} ms");
     }
 }
 

@@ -4,10 +4,10 @@
 use super::live::{click, replicas, request, workbench};
 use crate::app::{ClientMsg, ClusterMsg, Model};
 use crate::checked::narrow;
+use crate::depiction::End;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::System;
 use crate::effort;
-use crate::scene::End;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::text::log;
 use std::collections::BTreeMap;
@@ -164,7 +164,7 @@ impl Demo {
                 (_, Outcome::Unknown) => Some(Exception::FindsTheDead),
                 _ => None,
             };
-            let headline = self.model.scene().headline.clone().expect("a headline").text;
+            let headline = self.model.depiction().headline.clone().expect("a headline").text;
             assert!(
                 exception.is_some_and(|it| headline.contains(it.reason())),
                 "{outcome:?} with {reached} within reach: {headline} {:#?}",

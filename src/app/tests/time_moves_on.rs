@@ -4,10 +4,10 @@ use super::live::{ALICE, BOB, click, last_notice, replicas, request, workbench};
 use crate::app::{ClientMsg, ClusterMsg, Model, Msg, ShopMsg, TimeMsg, update};
 use crate::check::forecast::Forecast;
 use crate::check::why::Question;
+use crate::depiction::{End, LinkChange, NodeState, NodeStatus};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{Knob, KnobValue};
-use crate::scene::{End, LinkChange, NodeState, NodeStatus};
 use crate::sim::traffic::Traffic;
 use crate::sim::world::RECOVERY_MAX;
 use crate::text::log;
@@ -47,7 +47,7 @@ fn a_put_works_after_restart_all_however_playback_runs() {
             update(&mut model, ClusterMsg::RestartAll);
             play(&mut model);
             assert!(!model.is_moving() && !is_suspected(&model), "{link}");
-            assert!(model.scene().stage.nodes.iter().all(|node| node.state == NodeState::Up));
+            assert!(model.depiction().stage.nodes.iter().all(|node| node.state == NodeState::Up));
             assert!(model.time() == before || last_notice(&model).is_some(), "{link}");
             assert_eq!(request(&mut model, ALICE, ClientMsg::Put), Outcome::Ok, "{link}");
         }
@@ -120,7 +120,7 @@ fn play_stops_on_the_next_repair_and_names_its_source() {
     assert_eq!(last_notice(&model), Some(&*log::no_repair(Forecast::OutOfReach)));
     click(&mut model, ClusterMsg::restart(victim));
     click(&mut model, TimeMsg::Play);
-    let headline = model.scene().headline.clone().expect("a headline");
+    let headline = model.depiction().headline.clone().expect("a headline");
     assert!(matches!(headline.question, Some(Question::CatchUp { node, .. }) if node.0 == victim));
     let name = |node: &u16| model.history().world().names().node(NodeId(*node)).to_string();
     let from = |source| log::mended_by(&name(&victim), &name(source), &model.drafts()[0].key);
@@ -143,7 +143,7 @@ fn play_offers_the_anti_entropy_that_we_switched_off() {
     let last = messages.pop().expect("a message");
     messages.into_iter().for_each(|msg| drop(update(&mut model, msg)));
     click(&mut model, last);
-    let headline = model.scene().headline.clone().expect("a headline");
+    let headline = model.depiction().headline.clone().expect("a headline");
     assert!(matches!(headline.question, Some(Question::CatchUp { node, .. }) if node.0 == victim));
     assert_eq!((model.notice_button(), knobs(&model)), (None, vec![Knob::Gossip]));
 }
@@ -167,7 +167,7 @@ fn a_failures_note_goes_with_the_next_action() {
     let has_note = |model: &Model| {
         let is_note =
             |it: &NodeStatus| matches!(it, NodeStatus::Handles(..) | NodeStatus::Refused { .. });
-        model.scene().stage.nodes.iter().any(|node| node.status.as_ref().is_some_and(is_note))
+        model.depiction().stage.nodes.iter().any(|node| node.status.as_ref().is_some_and(is_note))
     };
     for link in [STRICT, "preset=cassandra"] {
         let mut model = without_quorum(link);

@@ -1,9 +1,9 @@
 //! Tests the timeline and its export on runs with awkward timing or names.
 
+use crate::depiction::Timeline;
 use crate::export::{Content, Element, FORMATS, Look};
-use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View, scene};
+use crate::projection::{DepictionCache, Selection, Stretch, TimeWindow, View, depiction};
 use crate::scenario;
-use crate::scene::Timeline;
 use crate::sim::history::History;
 use crate::sort::Sorted;
 use crate::text::excerpt::could_mean;
@@ -35,7 +35,7 @@ fn view<'a>(history: &'a History, selection: &'a Selection) -> View<'a> {
 }
 
 fn strip(history: &History) -> Rc<Timeline> {
-    scene(&view(history, &Selection::default())).timeline
+    depiction(&view(history, &Selection::default())).timeline
 }
 
 /// Returns the texts of `timeline.svg`, each with its y coordinate.
@@ -69,12 +69,12 @@ fn manual_delivery_draws_every_message_in_order() {
 
 #[test]
 fn the_playhead_moves_within_an_instant() {
-    let (mut history, mut cache) = (by_hand("0ms"), SceneCache::default());
+    let (mut history, mut cache) = (by_hand("0ms"), DepictionCache::default());
     let mut places = Vec::new();
     for event in 0..history.world().trace_length() {
         history.seek_event(event);
-        let scene = cache.scene(&view(&history, &Selection::default()));
-        places.push(scene.timeline.scale.x_of(scene.now));
+        let depiction = cache.depiction(&view(&history, &Selection::default()));
+        places.push(depiction.timeline.scale.x_of(depiction.now));
     }
     places.dedup();
     assert!(places.len() == 6 && places.is_sorted(), "{places:?}");
@@ -82,7 +82,7 @@ fn the_playhead_moves_within_an_instant() {
 
 #[test]
 fn a_window_can_start_within_an_instant() {
-    let (history, mut cache) = (by_hand("0ms"), SceneCache::default());
+    let (history, mut cache) = (by_hand("0ms"), DepictionCache::default());
     let time = cache.folded_time(&view(&history, &Selection::default()));
     let (stretch, now) = (Stretch { from: 12_345, length: 20_000 }, history.world().now());
     assert_eq!(TimeWindow::of(stretch, &time, 5_000).stretch(&time, 5_000, now, now), stretch);

@@ -2,8 +2,8 @@
 
 use crate::app::examples::QUORUM_LIMITS;
 use crate::app::{BranchMsg, ClientMsg, FileMsg, Model, Msg, update};
+use crate::depiction::Places;
 use crate::dynamo::policy::PRESETS;
-use crate::scene::Places;
 
 fn opened(text: &str) -> Model {
     let mut model = Model::new();

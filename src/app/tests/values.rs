@@ -3,8 +3,8 @@ use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, Model, Msg, TimeMsg, UpdateMsg,
     ViewMsg, WhyMsg, update,
 };
-use crate::scene::ValueKind::{Carts, Numbers};
-use crate::scene::{Size, StageView, written_in};
+use crate::depiction::ValueKind::{Carts, Numbers};
+use crate::depiction::{Size, StageView, written_in};
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
 
@@ -73,7 +73,7 @@ fn switching_keeps_the_replicas_and_can_be_undone() {
     let mut model = Model::new();
     play(&mut model, put(0));
     let replicas =
-        |model: &Model| Vec::from_iter(model.scene().stage.nodes.iter().map(|it| it.replica));
+        |model: &Model| Vec::from_iter(model.depiction().stage.nodes.iter().map(|it| it.replica));
     let before = (model.saved_run(), replicas(&model));
     update(&mut model, Msg::Values(Numbers));
     assert_eq!((&*model.drafts()[1].key, replicas(&model)), ("x", before.1));
@@ -110,11 +110,11 @@ fn siblings_end_by_keeping_or_typing_one() {
         let mut model = opened("values=numbers");
         let get = Msg::Client(0, ClientMsg::Get);
         [put(0), put(1), get.clone()].into_iter().for_each(|msg| play(&mut model, msg));
-        assert!(model.scene().clients[0].can_merge);
+        assert!(model.depiction().clients[0].can_merge);
         [typed("7"), resolve, get].into_iter().for_each(|msg| play(&mut model, msg));
-        let scene = opened(&model.link()).scene();
+        let depiction = opened(&model.link()).depiction();
         assert_eq!(
-            Vec::from_iter(scene.clients[0].siblings.iter().map(|it| it.items.concat())),
+            Vec::from_iter(depiction.clients[0].siblings.iter().map(|it| it.items.concat())),
             [left]
         );
     }
@@ -134,8 +134,9 @@ fn a_presenter_puts_another_cart_unless_it_was_edited() {
 fn a_number_names_its_key_on_copies_and_clients() {
     let mut model = opened("values=numbers");
     play(&mut model, put(0));
-    let scene = model.scene();
-    for shown in [format!("{:?}", scene.stage.pieces), format!("{:?}", scene.stage.clients)] {
+    let depiction = model.depiction();
+    for shown in [format!("{:?}", depiction.stage.pieces), format!("{:?}", depiction.stage.clients)]
+    {
         assert!(shown.contains("x = 1"));
     }
 }
@@ -146,9 +147,9 @@ fn a_join_gives_shares_only_of_many_keys() {
         let mut model = opened("values=numbers&view=keys");
         play(&mut model, store);
         play(&mut model, ClusterMsg::AddNode);
-        let scene = model.scene();
+        let depiction = model.depiction();
         assert_eq!(
-            format!("{:?}", (&scene.headline, &scene.stage.drawing)).contains('%'),
+            format!("{:?}", (&depiction.headline, &depiction.stage.drawing)).contains('%'),
             has_shares
         );
     }
@@ -169,11 +170,11 @@ fn assert_no_carts(shown: &dyn std::fmt::Debug) {
 fn read_every_view(model: &mut Model) {
     for view in StageView::ALL {
         update(model, ViewMsg::ShowView(*view));
-        let scene = model.scene();
-        assert_no_carts(&(&scene.stage, &scene.headline));
+        let depiction = model.depiction();
+        assert_no_carts(&(&depiction.stage, &depiction.headline));
     }
     assert_no_carts(&(
-        model.scene(),
+        model.depiction(),
         model.verdicts(),
         model.system(),
         model.document().quorum_caveat(),
@@ -211,7 +212,11 @@ fn sweep(link: &str, stream: u64) {
             update(&mut model, TimeMsg::StepForward);
             let newest = model.history().world().next_flight().0.checked_sub(1);
             update(&mut model, ViewMsg::SelectMessage(newest));
-            assert_no_carts(&(model.scene(), model.notices(), model.run().forms().put_choice()));
+            assert_no_carts(&(
+                model.depiction(),
+                model.notices(),
+                model.run().forms().put_choice(),
+            ));
             update(&mut model, TimeMsg::JumpToEnd);
             read_every_view(&mut model);
             update(&mut model, ViewMsg::ShowView(StageView::Ring));

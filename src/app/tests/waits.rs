@@ -4,8 +4,8 @@ use crate::app::{
     BranchMsg, ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg, TimeMsg, WaitMsg, update,
 };
 use crate::check::why::{Change, Fact, Inquiry, Question, Rule};
+use crate::depiction::{CardTone, Cure, Headline, Mark};
 use crate::dynamo::ids::NodeId;
-use crate::scene::{CardTone, Cure, Headline, Mark};
 use crate::text::log::{self, Lapses};
 use crate::text::page::pieces::no_hint;
 use crate::time::SimDuration;
@@ -23,7 +23,7 @@ fn wait(model: &mut Model, length: SimDuration) {
 }
 
 fn headline(model: &Model) -> Headline {
-    model.scene().headline.clone().expect("a headline")
+    model.depiction().headline.clone().expect("a headline")
 }
 
 /// Returns a cluster in which C is down and has missed a delete.
@@ -38,8 +38,8 @@ fn after_missed_delete() -> Model {
 }
 
 fn expired_copies(model: &Model) -> usize {
-    let scene = model.scene();
-    scene.stage.nodes.iter().flat_map(|node| &node.holds).filter(|it| it.is_expired).count()
+    let depiction = model.depiction();
+    depiction.stage.nodes.iter().flat_map(|node| &node.holds).filter(|it| it.is_expired).count()
 }
 
 #[test]
@@ -115,9 +115,9 @@ fn a_stale_reads_headline_leads_with_its_value_and_the_card_shows_it() {
         act(&mut model, Msg::Client(1, ClientMsg::Get));
         let text = headline(&model).text;
         assert!(crate::text::page::workbench::split(&text).0.contains("“1”"), "{text}");
-        let scene = model.scene();
+        let depiction = model.depiction();
         let has_value = |mark: &Mark| matches!(mark, Mark::Text(it) if it.text.ends_with('1'));
-        assert!(scene.stage.clients[1].marks.iter().any(has_value), "{text}");
+        assert!(depiction.stage.clients[1].marks.iter().any(has_value), "{text}");
     }
 }
 
@@ -125,7 +125,8 @@ fn after_wipe_and_wait(link: &str) -> (Model, NodeId) {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(link.to_owned()));
     act(&mut model, Msg::Client(0, ClientMsg::Put));
-    let holder = model.scene().stage.nodes.iter().find(|it| !it.holds.is_empty()).map(|it| it.id);
+    let holder =
+        model.depiction().stage.nodes.iter().find(|it| !it.holds.is_empty()).map(|it| it.id);
     let holder = holder.expect("a replica");
     act(&mut model, ClusterMsg::wipe(holder));
     wait(&mut model, TEN_DAYS);
@@ -150,7 +151,7 @@ fn a_wait_without_repair_offers_the_anti_entropy_that_we_switched_off() {
     let [switch, play] = model.repair_offer().expect("an offer").messages;
     update(&mut model, switch);
     super::live::click(&mut model, play);
-    assert!(!model.scene().stage.nodes[usize::from(wiped.0)].holds.is_empty());
+    assert!(!model.depiction().stage.nodes[usize::from(wiped.0)].holds.is_empty());
     assert!(model.repair_offer().is_none());
 }
 
@@ -164,8 +165,8 @@ fn a_system_that_runs_no_anti_entropy_names_it_but_gets_no_offer() {
 #[test]
 fn a_replica_says_that_it_got_no_hint_until_it_has_the_write() {
     let says_so = |model: &Model| {
-        let scene = model.scene();
-        let mut marks = scene.stage.nodes[2].marks.iter();
+        let depiction = model.depiction();
+        let mut marks = depiction.stage.nodes[2].marks.iter();
         let notes = [true, false].map(|is_down| no_hint(SimDuration::from_s(3 * 3_600), is_down));
         marks.any(|mark| {
             matches!(mark, Mark::Text(it) if notes.iter().flatten().any(|note| it.text.contains(note)))

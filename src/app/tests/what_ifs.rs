@@ -10,9 +10,9 @@ use crate::app::state::run::played;
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, update};
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::why::Answer;
+use crate::depiction::End;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
-use crate::scene::End;
 use crate::text::page::contrast::line;
 
 /// Plays a demo to its end, and makes a change.
@@ -100,7 +100,7 @@ fn a_drifting_clock_is_corrected_after_the_wait() {
 
 #[test]
 fn the_headline_says_what_ending_the_drift_changed() {
-    let headline = |model: &Model| model.scene().headline.clone().expect("a headline").text;
+    let headline = |model: &Model| model.depiction().headline.clone().expect("a headline").text;
     let mut model = after_cues(demo_named("drift"), 0);
     update(&mut model, ClusterMsg::TypeDrift(End::Node(0), String::new()));
     click(&mut model, TimeMsg::Cue);

@@ -6,10 +6,10 @@ use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg,
     update,
 };
+use crate::depiction::{End, LessonPart, Mark, Size, StageView};
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::policy::QuorumMode::{Sloppy, Strict};
 use crate::dynamo::policy::{Knob, KnobValue};
-use crate::scene::{End, LessonPart, Mark, Size, StageView};
 use crate::sim::world::Health;
 use crate::text::page::{self, conditions, lesson, workbench};
 
@@ -70,7 +70,7 @@ fn an_accepted_proposal_is_marked_on_a_phone_too() {
     let marked = [(1_040, 720), (390, 420)].map(|(width, height)| {
         model.resize_stage(Size { width: width * 10, height: height * 10 });
         let is_note = |mark: &&Mark| matches!(mark, Mark::Text(it) if it.text.starts_with(short));
-        model.scene().stage.drawing.marks().filter(is_note).count()
+        model.depiction().stage.drawing.marks().filter(is_note).count()
     });
     assert!(marked[0] > 0 && marked[0] == marked[1], "{marked:?}");
 }
@@ -113,7 +113,7 @@ fn every_view_knows_of_a_partition() {
     for view in [StageView::Ring, StageView::Quorum, StageView::Keys, StageView::Load] {
         model.run.show_view(view);
         model.run.refresh();
-        assert!(model.scene().stage.is_partitioned, "{view:?}");
+        assert!(model.depiction().stage.is_partitioned, "{view:?}");
     }
 }
 

@@ -5,7 +5,7 @@ use crate::app::document::{Edit, Undone};
 use crate::app::open_run::OpenRun;
 use crate::app::time_travel::travel::Reviser;
 use crate::app::{BranchMsg, Tone};
-use crate::scene::{BranchPanel, BranchRow};
+use crate::depiction::{BranchPanel, BranchRow};
 use crate::sim::history::BranchId;
 use crate::text::{log, page};
 use std::rc::Rc;

@@ -5,10 +5,10 @@ use crate::app::document::Document;
 use crate::app::lessons::state::open::ScriptState;
 use crate::app::mode::Mode;
 use crate::app::state::playback::PlaybackState;
+use crate::depiction::StageView;
 use crate::dynamo::message::{ExchangeStep, Message};
 use crate::projection::shop::in_real_time;
-use crate::projection::{SceneCache, Selection};
-use crate::scene::StageView;
+use crate::projection::{DepictionCache, Selection};
 use crate::sim::flight::Flight;
 use crate::sim::trace::TraceKind;
 use crate::sim::traffic::Shop;
@@ -30,7 +30,7 @@ pub(crate) struct Motion<'a> {
     pub(in crate::app) mode: &'a Mode,
     pub(in crate::app) selection: &'a Selection,
     pub(in crate::app) playback: &'a PlaybackState,
-    pub(in crate::app) cache: &'a RefCell<SceneCache>,
+    pub(in crate::app) cache: &'a RefCell<DepictionCache>,
 }
 
 impl Motion<'_> {

@@ -3,8 +3,8 @@
 use crate::app::open_run::OpenRun;
 use crate::app::state::timeline::{DrawnOverlay, TimelineState};
 use crate::app::time_travel::window::Window;
+use crate::depiction::{Timeline, TimelineOverlay};
 use crate::projection::{Focus, OverlayDrawing, TimeWindow, times_of_steps};
-use crate::scene::{Timeline, TimelineOverlay};
 use std::rc::Rc;
 
 impl TimelineState {
@@ -25,7 +25,7 @@ impl TimelineState {
         let before = before.filter(|it| Rc::ptr_eq(&it.picture.overview, &picture.overview));
         let drawn = drawn.get_or_insert_with(|| {
             let view = run.view();
-            let mut cache = run.caches.scene.borrow_mut();
+            let mut cache = run.caches.depiction.borrow_mut();
             let drawing = OverlayDrawing {
                 index: cache.index(run.document.history()),
                 view,

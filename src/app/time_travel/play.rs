@@ -19,9 +19,9 @@ use crate::app::state::run::Opening;
 use crate::app::state::steps::Progress;
 use crate::app::time_travel::motion::Motion;
 use crate::app::{Playback, Speed, TimeMsg, Tone};
+use crate::depiction::StageView;
 use crate::lesson::LessonRun;
 use crate::projection::Selection;
-use crate::scene::StageView;
 use crate::sim::command::Command;
 use crate::sim::history::Cursor;
 use crate::sim::history::History;
@@ -70,7 +70,7 @@ impl RunPlayer<'_> {
 
     pub(in crate::app) fn motion(&self) -> Motion<'_> {
         let Self { document, mode, selection, playback, caches, .. } = self;
-        Motion { document, mode, selection, playback, cache: &caches.scene }
+        Motion { document, mode, selection, playback, cache: &caches.depiction }
     }
 
     /// Replaces the document with the run of a script, and pauses playback.

@@ -3,10 +3,10 @@
 
 use crate::app::Speed;
 use crate::app::time_travel::motion::Motion;
+use crate::depiction::StageView;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::Detector;
 use crate::projection::news::{self, Topic};
-use crate::scene::StageView;
 use crate::time::SimDuration;
 
 /// The real milliseconds that a gossip round takes at the default playback speed, if news spreads in that round.

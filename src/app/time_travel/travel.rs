@@ -13,8 +13,8 @@ use crate::app::state::editor::Editor;
 use crate::app::state::playback::PlaybackState;
 use crate::app::state::steps::Progress;
 use crate::app::state::steps::Steps;
+use crate::depiction::ValueKind;
 use crate::projection::Selection;
-use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use std::rc::Rc;
 
@@ -91,7 +91,7 @@ impl Reviser<'_> {
         }
         if !self.mode.is_lesson() {
             if let Some(client) = writer {
-                let ledger = self.caches.scene.get_mut().ledger(self.document.history());
+                let ledger = self.caches.depiction.get_mut().ledger(self.document.history());
                 self.editor.keep_cart(client, ledger, self.document.world());
             }
             self.editor.follow_carts(self.document.history(), self.caches);

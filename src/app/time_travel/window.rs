@@ -3,7 +3,7 @@
 use crate::app::WindowMove;
 use crate::app::document::Document;
 use crate::app::open_run::OpenRun;
-use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View};
+use crate::projection::{DepictionCache, Selection, Stretch, TimeWindow, View};
 use crate::time::SimTime;
 
 /// The zoom ratio per button press, as a numerator and a denominator.
@@ -15,7 +15,7 @@ const MARGIN: u64 = 12;
 pub(in crate::app) struct Window<'a> {
     pub document: &'a Document,
     pub selection: &'a mut Selection,
-    pub cache: &'a mut SceneCache,
+    pub cache: &'a mut DepictionCache,
 }
 
 impl<'a> Window<'a> {
@@ -23,7 +23,7 @@ impl<'a> Window<'a> {
         Self {
             document: &run.document,
             selection: &mut run.selection,
-            cache: run.caches.scene.get_mut(),
+            cache: run.caches.depiction.get_mut(),
         }
     }
 

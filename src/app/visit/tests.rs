@@ -7,9 +7,9 @@ use crate::app::{
     ViewMsg, VisitMsg, WhyMsg, update,
 };
 use crate::check::why::{Change, Fact, Inquiry, Obstacle, Question, Step};
+use crate::depiction::{CardTone, End, Mark};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::policy::PRESETS;
-use crate::scene::{CardTone, End, Mark};
 use crate::sim::command::Command;
 use crate::sim::ledger::Ledger;
 use crate::sim::traffic::{FIRST_SHOPPER, Fate, Phase, Sample, visit_of};
@@ -71,14 +71,14 @@ fn check_views(model: &mut Model) {
     let ledger = Ledger::of(model.history().whole_trace());
     for view in [PageView::Quorum, PageView::Versions, PageView::Keys, PageView::Ring] {
         update(model, ViewMsg::ShowView(view));
-        let scene = model.scene();
-        for flight in scene.stage.flights.iter() {
+        let depiction = model.depiction();
+        for flight in depiction.stage.flights.iter() {
             let mut flights = model.history().whole_trace().iter().filter_map(|it| it.flight());
             let message = &flights.find(|it| it.id.0 == flight.id).unwrap().envelope.message;
             assert!(message.op().is_none_or(|op| ledger.get(op).unwrap().key == key));
         }
-        assert!(scene.versions.versions.iter().all(|it| it.author.contains("Shopper")));
-        assert!(scene.timeline.strokes.iter().all(|it| it.lanes.0 != it.lanes.1));
+        assert!(depiction.versions.versions.iter().all(|it| it.author.contains("Shopper")));
+        assert!(depiction.timeline.strokes.iter().all(|it| it.lanes.0 != it.lanes.1));
     }
     _ = model.timeline_overlay(true);
 }
@@ -96,10 +96,10 @@ fn every_fate_plays_to_a_headline_that_can_be_explained() {
             for fate in [Fate::Saved, Fate::Stale, Fate::NotSaved, Fate::Lost] {
                 let Some((second, sample)) = seconds(&model, fate).pop() else { continue };
                 watch(&mut model, second, check_views);
-                let (scene, case) = (model.scene(), format!("{preset} {fate:?} {script}"));
-                let headline = scene.headline.as_ref().unwrap();
+                let (depiction, case) = (model.depiction(), format!("{preset} {fate:?} {script}"));
+                let headline = depiction.headline.as_ref().unwrap();
                 assert_eq!(model.time(), sample.ended, "{case}");
-                assert_eq!(scene.request.as_ref().unwrap().op, sample.op.0, "{case}");
+                assert_eq!(depiction.request.as_ref().unwrap().op, sample.op.0, "{case}");
                 assert_eq!(headline.tone == CardTone::Idle, fate == Fate::Saved, "{case}");
                 assert!(!ask(&mut model).steps().unwrap().is_empty(), "{case}");
                 for format in crate::export::FORMATS {
@@ -143,7 +143,7 @@ fn a_stale_reload_names_the_replica_that_was_behind_and_no_lucky_change() {
     for (second, sample) in seconds(&model, Fate::Stale) {
         update(&mut model, VisitMsg::Watch(second));
         let put = Phase::Save.op(visit_of(sample.op).unwrap().0);
-        assert_eq!(model.scene().request.as_ref().unwrap().op, put.0);
+        assert_eq!(model.depiction().request.as_ref().unwrap().op, put.0);
         watch(&mut model, second, |_| ());
         let inquiry = ask(&mut model);
         let answered = inquiry.ledger().get(sample.op).unwrap().told_by[0].holder;
@@ -226,12 +226,12 @@ fn leaving_returns_to_where_the_user_was() {
     for msg in [TimeMsg::SeekTo(SimTime(2_500_000)), TimeMsg::SetSpeed(Speed(5)), TimeMsg::Play] {
         update(&mut model, msg);
     }
-    let before = (model.position(), model.run.selection.clone(), model.scene());
+    let before = (model.position(), model.run.selection.clone(), model.depiction());
     watch(&mut model, 0, |_| ());
     watch(&mut model, 1, |model| assert_eq!(model.run.playback.speed(), Speed::COMMON));
     ask(&mut model);
     update(&mut model, VisitMsg::Leave);
-    assert!(before == (model.position(), model.run.selection.clone(), model.scene()));
+    assert!(before == (model.position(), model.run.selection.clone(), model.depiction()));
     assert!(model.run().overlays().why().is_none());
 }
 
@@ -272,10 +272,10 @@ fn acting_or_moving_on_ends_the_visit() {
 fn the_sequence_view_has_a_visits_requests_apart_on_its_first_lane() {
     let mut model = open("dynamo", "", CALM);
     update(&mut model, ViewMsg::ShowView(PageView::Sequence));
-    assert_eq!(model.scene().stage.sequence, None);
+    assert_eq!(model.depiction().stage.sequence, None);
     let (second, _) = seconds(&model, Fate::Saved)[0];
     watch(&mut model, second, |_| ());
-    let stage = &model.scene().stage;
+    let stage = &model.depiction().stage;
     assert_eq!(stage.sequence.as_ref().unwrap().lanes[0].0, End::Client(FIRST_SHOPPER.0));
     let bar = |mark: &Mark| {
         if let Mark::Box { area, role: "frame", .. } = mark { Some(*area) } else { None }

@@ -1,10 +1,10 @@
 //! Finds the options that an export ignores, or that can't mean what was typed, and what a still leaves out.
 
 use super::{Options, StepRange, Target};
+use crate::depiction::StageView;
 use crate::export::{ExportedStep, Format, Look, SeriesKind};
 use crate::projection::View;
 use crate::scenario::did_you_mean;
-use crate::scene::StageView;
 use crate::text::program::output as words;
 
 /// Returns the warnings about an export's options. `steps` are the steps chosen for the export.

@@ -1,8 +1,8 @@
 //! Moves characters that the page's font lacks into separate text elements.
 
 use crate::checked::truncate;
+use crate::depiction::{Anchor, Label, Point};
 use crate::export::{Element, Picture};
-use crate::scene::{Anchor, Label, Point};
 use crate::text::width::{Weight, is_in_font, width};
 use std::ops::Range;
 use unicode_segmentation::UnicodeSegmentation;

@@ -1,8 +1,8 @@
 //! Divides a run into steps, and picks an animation's moments. Delays are hundredths of a second, as in a GIF.
 
+use crate::depiction::StageView;
 use crate::dynamo::ids::KeyId;
 use crate::projection::{Selection, View};
-use crate::scene::StageView;
 use crate::sim::history::{Cursor, History};
 use crate::sim::trace::{Trace, TraceEvent, TraceKind};
 use crate::sim::traffic::Shop;

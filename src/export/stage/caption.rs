@@ -1,11 +1,11 @@
 //! Draws the band below an exported stage: the headline on the left, and the key and N, R and W on the right.
 
 use crate::checked::narrow;
+use crate::depiction::{Anchor, CardTone, Depiction, Point};
 use crate::dynamo::policy::Policy;
 use crate::export::palette::Palette;
 use crate::export::picture::{WEIGHT, label};
 use crate::export::{Paint, Picture};
-use crate::scene::{Anchor, CardTone, Point, Scene};
 use crate::text::page;
 use crate::text::width::{shortened, width, without_middle, wrap};
 
@@ -38,7 +38,7 @@ pub(super) fn name_key(out: &mut Picture, key: &str, y: i32, unit: i32, colors: 
 
 pub(super) fn draw(
     out: &mut Picture,
-    scene: &Scene,
+    depiction: &Depiction,
     (policy, key): (Option<&Policy>, Option<&str>),
     unit: i32,
     colors: &Palette,
@@ -69,7 +69,7 @@ pub(super) fn draw(
         left = left.min(line.area.left);
         y += step;
     }
-    let Some(headline) = &scene.headline else { return };
+    let Some(headline) = &depiction.headline else { return };
     let ink = match headline.tone {
         CardTone::Warning => colors.warn,
         CardTone::Bad => colors.bad,

@@ -1,11 +1,11 @@
 //! Colors the marks of cards, tags and shapes by their roles, as `www/stage.css` does on the page.
 
-use crate::export::palette::Palette;
-use crate::export::{Color, Paint, Picture};
-use crate::scene::{
+use crate::depiction::{
     CardTone, ClientGlyph, FlightRole, Hue, Mark, MemberStatus, NodeGlyph, NodeState, Role,
     VersionLetter,
 };
+use crate::export::palette::Palette;
+use crate::export::{Color, Paint, Picture};
 
 pub(super) struct Card {
     colors: &'static Palette,

@@ -1,5 +1,6 @@
 //! Marks one lesson, one problem, or the practice questions of one kind. Each question and each puzzle is worth one mark.
 
+use crate::depiction::{PracticeKind, ReviewRow};
 use crate::homework::answer_key::AnswerKey;
 use crate::homework::assignment::SetLesson;
 use crate::homework::exercises;
@@ -9,7 +10,6 @@ use crate::homework::revisions;
 use crate::homework::work::Answers;
 use crate::lesson::{self, Answer};
 use crate::scenario::Edition;
-use crate::scene::{PracticeKind, ReviewRow};
 use crate::text::page::homework as words;
 use crate::text::page::marks::notes;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Asks how two vector clocks compare. Two puts with given contexts make the engine issue those clocks.
 
 use super::draw::{CLIENTS, Draft, Draw, KEY, NODES, mistake, until_idle};
-use crate::scene::Withheld;
+use crate::depiction::Withheld;
 use crate::text::page::practice::clocks as words;
 use serde_json::{Map, Value, json};
 

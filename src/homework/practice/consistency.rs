@@ -6,7 +6,7 @@ use crate::check::consistency::notation::{ClientName, Start, TypedHistory};
 use crate::check::consistency::{
     Access, Consistency, INITIAL, PAGE_STEPS_MAX, Request, Rung, Span, judge, strongest,
 };
-use crate::scene::Withheld;
+use crate::depiction::Withheld;
 use crate::text::history;
 use crate::text::page::practice::consistency as words;
 use serde_json::json;

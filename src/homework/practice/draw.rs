@@ -1,7 +1,7 @@
 //! What the generators share: random draws, and the lesson file around a question.
 
 use crate::checked::narrow;
-use crate::scene::Withheld;
+use crate::depiction::Withheld;
 use crate::sim::random::{Stream, StreamPurpose};
 use serde_json::{Value, json};
 

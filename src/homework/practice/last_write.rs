@@ -1,7 +1,7 @@
 //! Asks what a read returns under last write wins, after three writes that each reached some replicas.
 
 use super::draw::{CLIENTS, Draft, Draw, KEY, NODES, mistake};
-use crate::scene::Withheld;
+use crate::depiction::Withheld;
 use crate::sort::Sorted;
 use crate::text::page::practice::last_write::{self as words, Write};
 use serde_json::{Value, json};

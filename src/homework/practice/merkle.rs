@@ -2,11 +2,11 @@
 
 use super::draw::{Draft, Draw, NODES, mistake};
 use crate::checked::narrow;
+use crate::depiction::Withheld;
 use crate::dynamo::ids::{Key, KeyId};
 use crate::dynamo::merkle::Shape;
 use crate::dynamo::policy::{Boundary, KeyHash};
 use crate::dynamo::ring::{given::GivenRing, position_of};
-use crate::scene::Withheld;
 use crate::sort::Sorted;
 use crate::text::page::practice::merkle as words;
 use serde_json::{Map, Value, json};

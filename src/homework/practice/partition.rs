@@ -1,7 +1,7 @@
 //! Asks which side of a partition can read or write. After the answer, a client on each side tries.
 
 use super::draw::{CLIENTS, Draft, Draw, KEY, NODES, mistake};
-use crate::scene::Withheld;
+use crate::depiction::Withheld;
 use crate::text::page::practice::partition as words;
 use crate::text::page::practice::quorum::Requests;
 use serde_json::{Value, json};

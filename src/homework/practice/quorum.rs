@@ -2,9 +2,9 @@
 //! limit that the engine's quorum code gives.
 
 use super::draw::{CLIENTS, Draft, Draw, KEY, NODES, mistake, until_idle};
+use crate::depiction::Withheld;
 use crate::dynamo::policy::Quorum;
 use crate::scenario::format::QuorumWord as Limit;
-use crate::scene::Withheld;
 use crate::text::page::practice::quorum::{self as words, Requests};
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! Asks which nodes store a key on a given ring.
 
 use super::draw::{CLIENTS, Draft, Draw, KEY, NODES, mistake};
-use crate::scene::Withheld;
+use crate::depiction::Withheld;
 use crate::text::page::practice::ring::{self as words, Mistake, Start};
 use serde_json::{Map, Value, json};
 

@@ -1,10 +1,10 @@
 //! Writes the lines before the first step.
 
+use crate::depiction::StageView;
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Level;
 use crate::notation::setup::is_usual_for_node;
 use crate::scenario::{Scenario, SetupEdit, format, json, letter_name};
-use crate::scene::StageView;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::setup::Setup;

@@ -1,12 +1,12 @@
 //! Writes a parsed line as the step of a scenario file, which the compiler then checks.
 
 use crate::checked::saturate;
+use crate::depiction::ValueKind;
 use crate::dynamo::policy::Policy;
 use crate::notation::parse::Parsed;
 use crate::notation::settings::{self, Given};
 use crate::scenario::format::{self, Action};
 use crate::scenario::{self, DriftRate, SignedDuration, as_read};
-use crate::scene::ValueKind;
 use crate::sim::command;
 use crate::sim::names::Names;
 use crate::text::forms::Form;

@@ -1,6 +1,6 @@
-//! Reuses equal parts of the previous scene, so that components can compare them by pointer.
+//! Reuses equal parts of the previous depiction, so that components can compare them by pointer.
 
-use crate::scene::{Scene, Stage};
+use crate::depiction::{Depiction, Stage};
 use std::rc::Rc;
 
 pub(super) fn share_stage(stage: &mut Stage, before: &Stage) {
@@ -14,19 +14,19 @@ pub(super) fn share_stage(stage: &mut Stage, before: &Stage) {
     share(&mut stage.pieces, &before.pieces);
 }
 
-pub(super) fn share_panels(scene: &mut Scene, before: &Scene) {
-    share(&mut scene.coordinators, &before.coordinators);
-    share(&mut scene.network, &before.network);
-    share(&mut scene.partition, &before.partition);
-    share_all(&mut scene.clients, &before.clients);
-    share(&mut scene.quorum, &before.quorum);
-    share(&mut scene.waits, &before.waits);
-    share(&mut scene.versions, &before.versions);
-    share(&mut scene.replicas, &before.replicas);
-    share(&mut scene.account, &before.account);
-    share_some(&mut scene.request, &before.request);
-    share_some(&mut scene.node, &before.node);
-    share_some(&mut scene.message, &before.message);
+pub(super) fn share_panels(depiction: &mut Depiction, before: &Depiction) {
+    share(&mut depiction.coordinators, &before.coordinators);
+    share(&mut depiction.network, &before.network);
+    share(&mut depiction.partition, &before.partition);
+    share_all(&mut depiction.clients, &before.clients);
+    share(&mut depiction.quorum, &before.quorum);
+    share(&mut depiction.waits, &before.waits);
+    share(&mut depiction.versions, &before.versions);
+    share(&mut depiction.replicas, &before.replicas);
+    share(&mut depiction.account, &before.account);
+    share_some(&mut depiction.request, &before.request);
+    share_some(&mut depiction.node, &before.node);
+    share_some(&mut depiction.message, &before.message);
 }
 
 fn share<T: PartialEq + ?Sized>(new: &mut Rc<T>, old: &Rc<T>) {

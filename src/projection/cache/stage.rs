@@ -1,10 +1,10 @@
 //! Turns a view's result into the values of a stage.
 
+use crate::depiction::Stage;
 use crate::projection::Selection;
 use crate::projection::flights::pill_font;
 use crate::projection::layout::tenths;
 use crate::projection::picture::Picture;
-use crate::scene::Stage;
 use std::rc::Rc;
 
 /// Builds the stage from `picture`, without the messages or the markers of faulty links.

@@ -1,10 +1,10 @@
 //! What a client's card says in a lesson instead of its last result.
 
 use super::{CardText, ClientCards};
+use crate::depiction::CardTone;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::precedence::replaces;
 use crate::projection::live_versions::LiveVersions;
-use crate::scene::CardTone;
 use crate::sim::client::{Client, Ended, OpKind};
 use crate::sim::command::ClientOp;
 use crate::sim::ledger::OpRecord;

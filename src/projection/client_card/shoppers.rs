@@ -1,9 +1,9 @@
 //! The one card that stands for all shoppers.
 
 use super::{CardText, ClientCards, plain_row};
+use crate::depiction::{Activity, CardTone};
 use crate::dynamo::ids::OpId;
 use crate::projection::facts::ClientRow;
-use crate::scene::{Activity, CardTone};
 use crate::sim::client::{Client, Ended};
 use crate::sim::traffic::{FIRST_SHOPPER, is_shopper};
 use crate::text::page::shop as words;

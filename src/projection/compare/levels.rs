@@ -1,10 +1,10 @@
 //! Turns the trials of consistency levels into a table, with one row for each level.
 
 use crate::check::sweep::{Setting, Sweep};
+use crate::depiction::{SettingCell, SettingsTable, ShopperProblem};
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::policy::Quorum;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{SettingCell, SettingsTable, ShopperProblem};
 use crate::text::log;
 use crate::text::page::compare::{self as common, levels as words};
 use crate::time::SimDuration;

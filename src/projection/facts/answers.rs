@@ -1,13 +1,13 @@
 //! Keeps what the nodes answered to a get. Repair soon changes their copies, and would erase the result's cause.
 
 use super::{Facts, stored};
+use crate::depiction::{HeldValue, RequestKind, StageView};
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::{Record, Version};
 use crate::projection::live_versions::{Source, items};
 use crate::projection::request::QuorumProgress;
 use crate::projection::views::{ViewMoment, quorum};
-use crate::scene::{HeldValue, RequestKind, StageView};
 use crate::sim::trace::{TraceKind, find};
 use crate::text::page::{self, pieces as words, ring::Errand};
 use std::rc::Rc;

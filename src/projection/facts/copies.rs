@@ -1,5 +1,6 @@
 //! Reads every copy of one key, and judges which versions are old.
 
+use crate::depiction::HeldValue;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::quorum::plan::Replica;
@@ -7,7 +8,6 @@ use crate::dynamo::reconcile;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::projection::live_versions::{LiveVersions, Source};
-use crate::scene::HeldValue;
 use crate::sort::Sorted;
 use crate::text::page::{self, ring::Errand};
 use std::rc::Rc;

@@ -1,13 +1,13 @@
 //! Picks the messages that a still picture keeps: the shown request's, and the repairs and moves since the last action.
 //! Each pair of endpoints keeps only the one that says most.
 
+use crate::depiction::{FlightRole, Omit, RequestKind, StageView};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{Envelope, Message, Outcome, Purpose};
 use crate::dynamo::note::Note;
 use crate::projection::messages::role;
 use crate::projection::request::QuorumProgress;
 use crate::projection::views::ViewMoment;
-use crate::scene::{FlightRole, Omit, RequestKind, StageView};
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};

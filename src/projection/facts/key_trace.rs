@@ -8,12 +8,12 @@ mod partitions;
 mod reader;
 mod repair_source;
 
+use crate::depiction::{End, NodeState, Order, VersionLetter};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
 use crate::dynamo::node::Cluster;
 use crate::dynamo::version::{Record, Version};
 use crate::projection::request::QuorumProgress;
-use crate::scene::{End, NodeState, Order, VersionLetter};
 use crate::sim::flight::{Flight, Loss};
 use crate::text::page::sequence::Incident;
 use crate::time::{SimDuration, SimTime};

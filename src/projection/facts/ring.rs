@@ -1,13 +1,13 @@
 //! The facts that rarely change: the tokens, the key's position among them, and a partition's sides.
 
 use super::{Facts, NodeRow};
+use crate::depiction::{NodeLook, NodeState, Withheld};
 use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
 use crate::dynamo::policy::Repeats;
 use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::shop::{Outage, on_stage};
 use crate::projection::views::ViewMoment;
-use crate::scene::{NodeLook, NodeState, Withheld};
 use crate::sim::history::History;
 use crate::sim::traffic::Shop;
 use crate::sim::world::World;

@@ -1,9 +1,9 @@
 //! Adapts a headline to its picture, so that it's about the displayed key or the slide's step.
 
 use super::Headlines;
+use crate::depiction::{CardTone, Headline};
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::projection::trace_index::Subject;
-use crate::scene::{CardTone, Headline};
 use crate::sim::command::Command;
 use crate::sim::flight::Loss;
 use crate::sim::trace::{TraceKind, find};

@@ -2,6 +2,7 @@
 //! fault still stands.
 
 use super::Headlines;
+use crate::depiction::{CardTone, FlightRole, LostWrite, RequestKind};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::note::{Note, Reason};
@@ -10,7 +11,6 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::projection::messages::role;
 use crate::projection::trace_index::{Pin, RequestRecord};
-use crate::scene::{CardTone, FlightRole, LostWrite, RequestKind};
 use crate::sim::client::OpKind;
 use crate::sim::flight::Loss;
 use crate::sim::ledger::OpRecord;

@@ -3,9 +3,9 @@
 use super::Headlines;
 use crate::check::durability::lost_writes;
 use crate::check::why::Question;
+use crate::depiction::{CardTone, Headline};
 use crate::dynamo::ids::OpId;
 use crate::projection::trace_index::Subject;
-use crate::scene::{CardTone, Headline};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
 use crate::text::log;

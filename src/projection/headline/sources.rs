@@ -1,10 +1,10 @@
-//! Chooses a scene's headline from a ranked list of sources. The first that has something to say writes all of it.
+//! Chooses a depiction's headline from a ranked list of sources. The first that has something to say writes all of it.
 
 use super::{Headlines, wait_under_way};
+use crate::depiction::{CardTone, Headline, StageView};
 use crate::dynamo::ids::OpId;
 use crate::projection::shop;
 use crate::projection::view::Selection;
-use crate::scene::{CardTone, Headline, StageView};
 use std::rc::Rc;
 
 /// What a headline depends on besides the run and the selection.
@@ -63,7 +63,7 @@ const RANKED: [Source; 7] = [
     Source::Run,
 ];
 
-/// Everything that can write a scene's headline.
+/// Everything that can write a depiction's headline.
 pub(crate) struct Sources<'a> {
     pub occasion: &'a Occasion,
     pub selection: &'a Selection,

@@ -2,9 +2,9 @@
 
 use super::Headlines;
 use crate::check::why::Question;
+use crate::depiction::{CardTone, Headline};
 use crate::dynamo::note::Note;
 use crate::projection::trace_index::Subject;
-use crate::scene::{CardTone, Headline};
 use crate::sim::trace::TraceKind;
 use crate::sim::traffic::{Fate, Sample};
 use crate::text::page::visit as words;

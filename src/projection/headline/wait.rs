@@ -2,10 +2,10 @@
 
 use super::Headlines;
 use crate::check::forecast::{REPAIR_TIME, awaits_anti_entropy};
+use crate::depiction::{CardTone, Cure, Headline};
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::note::{HintFate, Note};
 use crate::projection::trace_index::Subject;
-use crate::scene::{CardTone, Cure, Headline};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceEvent, TraceKind, place};

@@ -2,9 +2,9 @@
 
 use super::{Layout, PointF};
 use crate::checked::narrow;
+use crate::depiction::{Area, ClientForm};
 use crate::projection::pieces::GAP;
 use crate::projection::pieces::client::{ONE_LINE, TWO_LINES};
-use crate::scene::{Area, ClientForm};
 
 /// Where the clients' cards go, and how much detail they show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use super::Layout;
 use crate::checked::narrow;
+use crate::depiction::Area;
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::Block;
-use crate::scene::Area;
 use std::ops::RangeInclusive;
 
 #[derive(Default)]

@@ -3,10 +3,10 @@
 
 use super::{Layout, Lineup};
 use crate::checked::narrow;
+use crate::depiction::{Area, Point};
 use crate::dynamo::ids::NodeId;
 use crate::projection::pieces::cart_stack::Flank;
 use crate::projection::pieces::{GAP, GAP_SMALL};
-use crate::scene::{Area, Point};
 
 /// The minimum column width for a node that holds the key. If the column would get much narrower, the nodes without a copy
 /// leave the row.

@@ -1,10 +1,10 @@
 //! Draws a partition's cut as a dashed line, with its tag on it.
 
 use crate::checked::truncate;
+use crate::depiction::{Anchor, Area, Mark, PartitionTag, Point, Role, point_attr};
 use crate::projection::layout::Layout;
 use crate::projection::route::Route;
 use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Area, Mark, PartitionTag, Point, Role, point_attr};
 use crate::text::page::labels;
 
 /// A dash's length and the distance to the next, in CSS pixels.

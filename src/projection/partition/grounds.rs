@@ -4,10 +4,10 @@
 use super::cut::{arrow, dashes, tag, tag_sizes};
 use super::sectors::Sectors;
 use crate::checked::narrow;
+use crate::depiction::{Area, CutLine, GroupArea, PartitionTag, Point, point_attr};
 use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::route::Route;
-use crate::scene::{Area, CutLine, GroupArea, PartitionTag, Point, point_attr};
 
 /// How far a line between two panels reaches into each panel, in CSS pixels.
 const INSET: f64 = 10.0;

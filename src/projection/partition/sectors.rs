@@ -2,10 +2,10 @@
 
 use super::grounds::ground;
 use crate::checked::truncate;
+use crate::depiction::GroupArea;
 use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, PointF};
 use crate::projection::route::Route;
-use crate::scene::GroupArea;
 
 /// How many corners approximate a full circle. A sector's arc gets its share of them.
 const CORNERS: f64 = 60.0;

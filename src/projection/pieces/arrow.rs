@@ -1,14 +1,14 @@
 //! The faint arrow that a message leaves. A lost message's ends in a cross.
 
 use super::disc::circle;
+use crate::depiction::{
+    Area, End, FlightRole, Mark, Piece, Point, Role, Subject, curved_line, polyline,
+};
 use crate::dynamo::ids::Endpoint;
 use crate::projection::curve::Curve;
 use crate::projection::facts::Hop;
 use crate::projection::layout::{Layout, PointF};
 use crate::projection::ways::Ways;
-use crate::scene::{
-    Area, End, FlightRole, Mark, Piece, Point, Role, Subject, curved_line, polyline,
-};
 use crate::sim::flight::{Flight, Loss};
 use std::rc::Rc;
 

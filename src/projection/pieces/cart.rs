@@ -5,9 +5,9 @@ use super::listing::item_lines;
 use super::note::{self, Remark};
 use super::{GAP_SMALL, TEXT_SMALL};
 use crate::checked::narrow;
+use crate::depiction::{Anchor, Area, HeldValue, Mark, Point, Role, Size, VersionLetter};
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Area, HeldValue, Mark, Point, Role, Size, VersionLetter};
 use crate::text::page::pieces as words;
 
 pub(crate) const CART_LINES_MAX: usize = 3;

@@ -8,11 +8,11 @@ use super::cart::{CART_LINES_MAX, Chip, ChipStyle, Listing};
 use super::note::{self, Remark};
 use super::{GAP_SMALL, TEXT, disc};
 use crate::checked::narrow;
+use crate::depiction::{Anchor, Area, Mark, Piece, Point, Role, Size, Subject, polyline};
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::route::Route;
 use crate::projection::typeset::{Font, anchored};
-use crate::scene::{Anchor, Area, Mark, Piece, Point, Role, Size, Subject, polyline};
 use crate::text::page;
 
 /// The largest cluster in which every abbreviated node name is spelled out beside its disc. In a larger one, that happens

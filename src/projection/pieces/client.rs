@@ -3,9 +3,11 @@
 use super::cart::{Chip, ChipStyle, Listing};
 use super::cart_stack::GRID;
 use super::{GAP, GAP_SMALL, TEXT, TEXT_HUGE, TEXT_LARGE, TEXT_SMALL, slots};
+use crate::depiction::{
+    Activity, Anchor, Area, CardTone, ClientForm, HeldValue, Mark, Point, Role,
+};
 use crate::projection::facts::{ClientRow, Facts};
 use crate::projection::layout::Layout;
-use crate::scene::{Activity, Anchor, Area, CardTone, ClientForm, HeldValue, Mark, Point, Role};
 use crate::text::page::{self, pieces as words};
 
 const LINE: f64 = 15.0;

@@ -1,9 +1,9 @@
 //! Draws a node as a disc, whose fill and outline show its role for the key.
 
+use crate::depiction::{Anchor, Area, Label, Mark, NodeLook, Piece, Point, Role, Subject};
 use crate::projection::facts::NodeRow;
 use crate::projection::layout::{LETTERS_LEAST, Layout, PointF, sine_cosine, tenths};
 use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Area, Label, Mark, NodeLook, Piece, Point, Role, Subject};
 
 /// The gap between a coordinator's disc and the circle around it, in unscaled CSS pixels.
 pub(crate) const HALO: f64 = 3.5;
@@ -93,7 +93,7 @@ pub(crate) fn name<'a>(layout: &'a Layout, name: &'a str, disc: Area, role: Role
 /// Returns the SVG path of the leader's crown.
 fn crown_path(area: Area) -> String {
     let at = |x: i32, y: i32| {
-        crate::scene::point_attr(Point {
+        crate::depiction::point_attr(Point {
             x: area.left + area.width * x / 12,
             y: area.top + area.height * y / 12,
         })

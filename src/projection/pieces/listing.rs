@@ -1,9 +1,9 @@
 //! The lines of a value on a chip. A long value wraps, and one that is cut keeps what tells it from the others.
 
 use super::cart::{CART_LINES_MAX, ChipStyle, Listing};
+use crate::depiction::HeldValue;
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
-use crate::scene::HeldValue;
 use crate::text::excerpt::{could_mean, excerpt};
 use crate::text::page::{self, carts};
 use std::rc::Rc;

@@ -1,9 +1,9 @@
 //! Writes the short status note beside a node, and the status labels on its copies.
 
+use crate::depiction::{NodeState, NodeStatus, Role};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::typeset::Font;
-use crate::scene::{NodeState, NodeStatus, Role};
 use crate::text::page::{self, Texts, pieces as words};
 
 /// One thing to say about a node or a copy.

@@ -3,13 +3,13 @@
 use super::disc::{circle, name};
 use super::{GAP_SMALL, TEXT_SMALL};
 use crate::checked::narrow;
+use crate::depiction::{
+    Anchor, Area, CardTone, Label, Mark, Piece, Point, QuorumResult, Role, Subject,
+};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::projection::request::{Condition, QuorumProgress};
-use crate::scene::{
-    Anchor, Area, CardTone, Label, Mark, Piece, Point, QuorumResult, Role, Subject,
-};
 use crate::text::page::pieces as words;
 use crate::text::short_names::ShortNames;
 

@@ -1,9 +1,9 @@
 //! Finds the nodes that counted toward a request's quorum, for screen readers.
 
+use crate::depiction::LogLine;
 use crate::dynamo::ids::OpId;
 use crate::projection::request::{QuorumProgress, RequestView};
 use crate::projection::trace_index::TraceIndex;
-use crate::scene::LogLine;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceKind, find, place};
 use crate::text::log;

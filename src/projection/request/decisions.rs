@@ -1,12 +1,12 @@
 //! Shows a transaction's current round trip in the request inspector.
 
 use super::{Coordinated, RequestView};
+use crate::depiction::ReplicaAnswer;
+use crate::depiction::conditions::Undecided;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Part;
 use crate::dynamo::note::DecisionStep;
 use crate::dynamo::quorum::plan::Replica;
-use crate::scene::ReplicaAnswer;
-use crate::scene::conditions::Undecided;
 use crate::time::SimTime;
 
 impl RequestView<'_> {

@@ -2,6 +2,7 @@
 
 use super::{Coordinated, RequestView};
 use crate::check::findings::Finding;
+use crate::depiction::{CardTone, QuorumResult, ReplicaAnswer, RequestKind, RequestOutcome};
 use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
@@ -9,7 +10,6 @@ use crate::dynamo::paxos::Phase;
 use crate::dynamo::quorum::plan::Replica;
 use crate::projection::pieces::slots;
 use crate::projection::trace_index::TraceIndex;
-use crate::scene::{CardTone, QuorumResult, ReplicaAnswer, RequestKind, RequestOutcome};
 use crate::sim::world::World;
 use crate::text::page::pieces as words;
 use crate::time::SimTime;

@@ -4,13 +4,13 @@
 use super::Outage;
 use super::centers::Centers;
 use crate::check::sweep::Setting;
+use crate::depiction::{CardTone, Cure, Headline, MemberStatus};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::quorum::level::Level;
 use crate::projection::load::load;
 use crate::projection::nodes::member_status;
-use crate::scene::{CardTone, Cure, Headline, MemberStatus};
 use crate::sim::command::{Area, Command};
 use crate::sim::history::History;
 use crate::sim::latency::Latency;

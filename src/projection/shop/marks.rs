@@ -1,10 +1,10 @@
 //! The faults and changes of settings that the strip marks.
 
 use crate::checked::narrow;
+use crate::depiction::StripMark;
 use crate::dynamo::ids::{NodeId, by_number};
 use crate::projection::typeset::Font;
 use crate::projection::view::Selection;
-use crate::scene::StripMark;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::traffic::Second;
@@ -110,7 +110,7 @@ pub(super) fn marks(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::Size;
+    use crate::depiction::Size;
 
     #[test]
     fn a_label_wraps_or_goes_before_it_would_cover_other_seconds() {

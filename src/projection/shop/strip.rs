@@ -4,9 +4,9 @@
 use super::headline::HeadlineFacts;
 use super::marks::{changes, last_leavers, marks};
 use crate::checked::saturate;
+use crate::depiction::{Figure, Figures, Headline, SecondBar, StageView, Strip};
 use crate::projection::load;
 use crate::projection::view::Selection;
-use crate::scene::{Figure, Figures, Headline, SecondBar, StageView, Strip};
 use crate::sim::history::History;
 use crate::sim::traffic::{Fate, Percentiles, Second, Shop, Totals};
 use crate::sim::world::World;

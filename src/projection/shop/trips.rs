@@ -2,12 +2,12 @@
 //! request has ended and travels slowly enough to be seen: to the node it asked, then to its cart on the ring.
 
 use crate::checked::narrow;
+use crate::depiction::{Area, FlightRole, Hue, Point, Role, Shape, push_point, px};
 use crate::dynamo::ids::Endpoint;
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::ring::turn;
 use crate::projection::views::Geometry;
 use crate::projection::ways::Ways;
-use crate::scene::{Area, FlightRole, Hue, Point, Role, Shape, push_point, px};
 use crate::sim::traffic::{FIRST_SHOPPER, Fate, Shop, Trip};
 use crate::time::SimTime;
 use std::rc::Rc;

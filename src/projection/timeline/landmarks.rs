@@ -1,8 +1,8 @@
 //! Finds the visible landmarks and merges those that are too close together.
 
 use super::viewport::Viewport;
+use crate::depiction::Landmark;
 use crate::projection::trace_index::LandmarkEvent;
-use crate::scene::Landmark;
 use std::rc::Rc;
 
 /// The width of a landmark's button on the timeline, in tenths of a pixel.

@@ -2,10 +2,10 @@
 
 use super::viewport::{BAR_WIDTH, Viewport, bars};
 use crate::checked::narrow;
+use crate::depiction::{Lane, NodeState, Size};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::ring::color;
 use crate::projection::trace_index::Outage;
-use crate::scene::{Lane, NodeState, Size};
 use crate::sim::history::History;
 use crate::sim::traffic::FIRST_SHOPPER;
 use crate::text::page::shop::SHOPPERS;

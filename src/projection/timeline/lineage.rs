@@ -1,7 +1,7 @@
 //! Follows causes through the visible part of the trace, so the cost doesn't grow with the run.
 
+use crate::depiction::{Cause, Lineage, Stroke};
 use crate::dynamo::note::Note;
-use crate::scene::{Cause, Lineage, Stroke};
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::time::SimTime;
 use std::collections::BTreeSet;

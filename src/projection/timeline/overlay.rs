@@ -2,14 +2,14 @@
 
 use super::lineage;
 use crate::checked::narrow;
+use crate::depiction::{
+    Area, Cause, End, Point, StepMark, Stroke, StrokeLabel, Timeline, TimelineOverlay,
+    TrafficCounts, stroke_at,
+};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::layout::tenths;
 use crate::projection::trace_index::{self, TraceIndex};
 use crate::projection::{View, arrow_texts};
-use crate::scene::{
-    Area, Cause, End, Point, StepMark, Stroke, StrokeLabel, Timeline, TimelineOverlay,
-    TrafficCounts, stroke_at,
-};
 use crate::sim::trace::find;
 use crate::text::width::{Weight, shortened, width};
 use crate::time::SimTime;

@@ -3,8 +3,8 @@
 use super::window::{Stretch, scaled};
 use super::{Fold, FoldedTime};
 use crate::checked::{narrow, saturate};
+use crate::depiction::{Bar, IdleGap, Knot, Tick, TimeScale};
 use crate::projection::trace_index::{Activity, TraceIndex};
-use crate::scene::{Bar, IdleGap, Knot, Tick, TimeScale};
 use crate::time::{SimDuration, SimTime};
 
 /// The most folds (parts of the axis that aren't to scale) that are drawn. If there are more, they're hidden and the time

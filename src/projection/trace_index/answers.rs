@@ -2,12 +2,12 @@
 
 use super::{EventContext, TraceIndex};
 use crate::checked::narrow;
+use crate::depiction::{Importance, RequestKind};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::{Note, Reason};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
-use crate::scene::{Importance, RequestKind};
 use crate::sim::flight::Flight;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::log;

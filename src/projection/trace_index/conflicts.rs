@@ -5,12 +5,12 @@ use super::{EventContext, TraceIndex};
 use crate::check::lost_updates::recent_lost_updates;
 use crate::check::why::{has_received, returned_items};
 use crate::checked::narrow;
+use crate::depiction::{CardTone, Importance, LandmarkKind};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::text::log::{self, ConflictCause};
 use crate::text::terms::noun;
@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 impl TraceIndex {
     /// Returns the color of a write's version, once a coordinator has made it.
-    pub(crate) fn color_of(&self, write: OpId) -> Option<crate::scene::VersionLetter> {
+    pub(crate) fn color_of(&self, write: OpId) -> Option<crate::depiction::VersionLetter> {
         let request = self.ledger.get(write)?;
         Some(self.written(request.key, request.written.as_ref()?)?.letter)
     }

@@ -1,12 +1,12 @@
 //! Logs what is particular to clusters with data centers.
 
 use super::{EventContext, TraceIndex};
+use crate::depiction::Importance;
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
 use crate::dynamo::policy::Policy;
 use crate::dynamo::quorum::counting::Counting;
-use crate::scene::Importance;
 use crate::text::log;
 
 impl<'a> EventContext<'a> {

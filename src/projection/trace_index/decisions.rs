@@ -1,6 +1,7 @@
 //! Logs conditional puts and the phases of Paxos.
 
 use super::{EventContext, RequestRecord, TraceIndex};
+use crate::depiction::Importance;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{ClientReply, Outcome};
 use crate::dynamo::note::{DecisionStep, Note, Restart};
@@ -8,7 +9,6 @@ use crate::dynamo::paxos::{Phase, writer_of};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::version::Record;
 use crate::projection::voters::voters;
-use crate::scene::Importance;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::text::log::conditions::{self as words, Earlier};
 

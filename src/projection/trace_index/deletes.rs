@@ -3,13 +3,13 @@
 use super::notes::names;
 use super::{EventContext, TraceIndex};
 use crate::checked::narrow;
+use crate::depiction::Importance;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
 use crate::dynamo::version::Record;
-use crate::scene::Importance;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::log::{self, ReadBack};
 

@@ -1,11 +1,11 @@
 //! Logs anti-entropy exchanges.
 
 use super::{EventContext, TraceIndex};
+use crate::depiction::{Importance, LandmarkKind};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::{Message, MessageKind};
 use crate::dynamo::note::Note;
 use crate::limits::KEYS_NAMED_MAX;
-use crate::scene::{Importance, LandmarkKind};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
 use crate::text::page::ring::Errand;

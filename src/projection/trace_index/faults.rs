@@ -2,10 +2,10 @@
 
 use super::pins::Subject;
 use super::{EventContext, Outage, TraceIndex};
+use crate::depiction::{Importance, LandmarkKind, NodeState};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::note::Reason;
 use crate::dynamo::policy::{Knob, Policy};
-use crate::scene::{Importance, LandmarkKind, NodeState};
 use crate::sim::command::{Command, Seed};
 use crate::sim::faults::{self, LinkEffect, LinkRule};
 use crate::sim::fill;

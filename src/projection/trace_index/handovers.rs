@@ -2,8 +2,8 @@
 
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
+use crate::depiction::{CardTone, Importance};
 use crate::dynamo::ring::ranges::Handover;
-use crate::scene::{CardTone, Importance};
 use crate::sim::world::World;
 use crate::text::page::ranges::{self, Handed, Length};
 use std::rc::Rc;

@@ -2,9 +2,9 @@
 
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
+use crate::depiction::{CardTone, Importance};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::note::{Note, Reason};
-use crate::scene::{CardTone, Importance};
 use crate::text::log;
 
 impl TraceIndex {

@@ -1,11 +1,11 @@
 //! Assigns each version a permanent color: its writer's color, unless a sibling already has it.
 
 use crate::checked::saturate;
+use crate::depiction::VersionLetter;
 use crate::dynamo::ids::ClientId;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
-use crate::scene::VersionLetter;
 use std::rc::Rc;
 
 /// The number of version colors in `www/tokens.css`. Larger indexes repeat them.

@@ -2,11 +2,11 @@
 
 use super::pins::Subject;
 use super::{End, EventContext, RequestRecord, TraceIndex};
+use crate::depiction::{CardTone, Importance, LandmarkKind};
 use crate::dynamo::cell::Content;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Part, ReadsFirst, RequestBody};
 use crate::dynamo::note::{Note, Reason};
-use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::command::{ClientOp, WriteContext};
 use crate::sim::flight::{Flight, Handling, Loss};
 use crate::sim::trace::TraceKind;

@@ -2,6 +2,7 @@
 
 use super::pins::{Repair, Subject};
 use super::{EventContext, TraceIndex};
+use crate::depiction::{CardTone, Importance, LandmarkKind, RequestKind};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{self, ClientRequest, Part};
 use crate::dynamo::note::{Goal, HintFate, Note, Reason};
@@ -10,7 +11,6 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::projection::messages::outcome;
-use crate::scene::{CardTone, Importance, LandmarkKind, RequestKind};
 use crate::sim::ledger::Resolution;
 use crate::sim::trace::TraceKind;
 use crate::text::log;

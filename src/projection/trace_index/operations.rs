@@ -1,12 +1,12 @@
 //! Per-operation records in the trace index.
 
 use crate::checked::ExpectOrDefault;
+use crate::depiction::RequestKind;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::ClientRequest;
 use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::projection::nodes::request_kind;
-use crate::scene::RequestKind;
 use crate::sim::client::OpKind;
 use crate::sim::names::Names;
 use crate::text::log;

@@ -1,10 +1,10 @@
 //! Logs a request's connection attempts, retries and forwarding.
 
 use super::{EventContext, TraceIndex};
+use crate::depiction::{Importance, LandmarkKind, RequestKind};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Outcome, Part};
 use crate::dynamo::note::Note;
-use crate::scene::{Importance, LandmarkKind, RequestKind};
 use crate::sim::trace::{Connection, TraceKind};
 use crate::text::log;
 

@@ -1,9 +1,9 @@
 //! The log lines that make the headline, and what **Why?** asks about each.
 
 use super::TraceIndex;
+use crate::depiction::CardTone;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::Outcome;
-use crate::scene::CardTone;
 use crate::text::page::ring::Errand;
 use std::ops::Range;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Logs the jobs in the nodes' queues, and keeps how long each took for the timeline.
 
 use super::{EventContext, TraceIndex};
-use crate::scene::Importance;
+use crate::depiction::Importance;
 use crate::sim::job::{Job, JobStep};
 use crate::text::log;
 use crate::text::terms::Terms;

@@ -3,13 +3,13 @@
 use super::lines::Named;
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
+use crate::depiction::{CardTone, Importance, RequestKind};
 use crate::dynamo::ids::{OpId, by_number};
 use crate::dynamo::message::{ClientReply, Outcome};
 use crate::dynamo::precedence::remembered;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::version::Record;
 use crate::projection::messages::outcome;
-use crate::scene::{CardTone, Importance, RequestKind};
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::log;

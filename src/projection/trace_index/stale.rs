@@ -3,9 +3,9 @@
 use super::{EventContext, TraceIndex};
 use crate::check::findings::{Finding, check_read};
 use crate::check::staleness::{Missed, missed_by};
+use crate::depiction::{Importance, LandmarkKind, RequestKind};
 use crate::dynamo::ids::{OpId, by_number};
 use crate::dynamo::version::Version;
-use crate::scene::{Importance, LandmarkKind, RequestKind};
 use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::text::why::Wording;

@@ -1,10 +1,10 @@
 //! Tracks each message from sending to delivery or loss.
 
 use super::{EventContext, TraceIndex};
+use crate::depiction::FlightRole;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::MessageKind;
 use crate::projection::messages::role;
-use crate::scene::FlightRole;
 use crate::sim::flight::Flight;
 use crate::time::SimTime;
 

@@ -3,11 +3,11 @@
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::check::merging::Updates;
+use crate::depiction::{CardTone, Importance, LandmarkKind};
 use crate::dynamo::crdt::counter::CounterRule;
 use crate::dynamo::crdt::{Applied, Crdt, Update};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::projection::merging::{Side, decisions, point};
-use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::text::page::merging::{NO_ADD_LOST, tag};

@@ -5,13 +5,13 @@
 
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
+use crate::depiction::{CardTone, Importance, LandmarkKind, VersionLetter};
 use crate::dynamo::cell::{Row, Stamp};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{CardTone, Importance, LandmarkKind, VersionLetter};
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::sim::names::Names;
 use crate::sim::traffic::shopper_behind;

@@ -2,11 +2,11 @@
 //! picture. Sizes are in unscaled CSS pixels.
 
 use super::ViewMoment;
+use crate::depiction::Area;
 use crate::projection::block::{ALL, Block};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::{ClientStyle, Layout, Rank, STALL_WITH_BUTTON};
 use crate::projection::pieces::cart_stack::{CartStacks, Flank};
-use crate::scene::Area;
 
 /// The height reserved for a node's stack of carts on a projector. The room around a node's disc can't grow there, so it
 /// fits three lines from the start.

@@ -9,11 +9,11 @@ mod place;
 mod switches;
 
 use super::{Arranged, ViewMoment};
+use crate::depiction::{Omit, Role, StageView};
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::projection::news::{Silence, Spread, Topic, period};
 use crate::projection::view::Selection;
-use crate::scene::{Omit, Role, StageView};
 use crate::text::page::gossip as words;
 use crate::time::SimTime;
 use painter::Painter;

@@ -10,8 +10,8 @@ mod place;
 mod stats;
 
 use super::{Arranged, ViewMoment};
+use crate::depiction::{Drawing, Hue, Mark, Omit, Role};
 use crate::projection::layout::Layout;
-use crate::scene::{Drawing, Hue, Mark, Omit, Role};
 use crate::sim::preview::{Placed, TypicalLoads};
 use stats::KeyStats;
 

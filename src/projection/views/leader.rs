@@ -3,12 +3,12 @@
 use super::sheet::{arrow, polyline, take_top};
 use super::{Arranged, ViewMoment};
 use crate::checked::{narrow, saturate};
+use crate::depiction::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::{ClientStyle, Layout, Lineup, Stall};
 use crate::projection::pieces::cart_stack::Flank;
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::text::page::ring::{self as words, LogState};
 
 /// The height of a log. Like all sizes here, it's in unscaled CSS pixels.

@@ -7,10 +7,10 @@ mod plot;
 
 use super::sheet::{take_top, text};
 use super::{Arranged, Memo, ViewMoment};
+use crate::depiction::{Area, Drawing, Hue, Load, Mark, Omit, Shape};
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout};
 use crate::projection::load::{load, scored};
-use crate::scene::{Area, Drawing, Hue, Load, Mark, Omit, Shape};
 use crate::text::page::{load as words, scale};
 use bars::Chart;
 use columns::Columns;

@@ -2,9 +2,9 @@
 
 use super::Arranged;
 use super::sheet::{Sheet, Style, VALUE};
+use crate::depiction::{Anchor, Area, Drawing};
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, Lineup};
-use crate::scene::{Anchor, Area, Drawing};
 
 /// The height of a line of text, in unscaled CSS pixels.
 const LINE: f64 = 19.0;

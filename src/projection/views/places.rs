@@ -5,16 +5,16 @@ mod arrangement;
 
 use super::{Arranged, ViewMoment};
 use crate::checked::narrow;
+use crate::depiction::{
+    Anchor, Area, Drawing, Hue, Mark, MemberStatus, Place, PlaceAction, PlaceButton, Point, Role,
+    Shape, StageAction, StageButton,
+};
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::Layout;
 use crate::projection::nodes::member_status;
 use crate::projection::typeset::Font;
-use crate::scene::{
-    Anchor, Area, Drawing, Hue, Mark, MemberStatus, Place, PlaceAction, PlaceButton, Point, Role,
-    Shape, StageAction, StageButton,
-};
 use crate::sim::world::{Host, World};
 use crate::text::page::places as words;
 use crate::text::page::view_limits::TOO_NARROW;

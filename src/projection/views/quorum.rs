@@ -11,12 +11,12 @@ mod place;
 mod verdict;
 
 use super::{Arranged, ViewMoment};
+use crate::depiction::{Drawing, Omit};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::Layout;
 use crate::projection::pieces::cart_stack::CartStacks;
 use crate::projection::pieces::slots::Slots;
 use crate::projection::request::QuorumProgress;
-use crate::scene::{Drawing, Omit};
 use band::Bands;
 use paint::Painter;
 use verdict::Conclusion;

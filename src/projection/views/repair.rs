@@ -9,9 +9,9 @@ mod trees;
 mod window;
 
 use super::{Arranged, ViewMoment};
+use crate::depiction::{Drawing, ShownTrees, TreePlace};
 use crate::dynamo::ids::Key;
 use crate::projection::layout::Layout;
-use crate::scene::{Drawing, ShownTrees, TreePlace};
 use pair::Pair;
 use std::rc::Rc;
 use window::Window;

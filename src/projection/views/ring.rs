@@ -18,15 +18,15 @@ mod walk;
 pub(in crate::projection) use geometry::Geometry;
 
 use super::Memo;
+use crate::depiction::{
+    Area, ClientGlyph, Drawing, GroupArea, Hue, Label, Mark, PowerButton, Role, Shape, Spot,
+    SpotTarget, StagePieces, Subject,
+};
 use crate::projection::facts::{Facts, RingFacts, Tokens};
 use crate::projection::layout::Layout;
 use crate::projection::partition::Split;
 use crate::projection::picture::{self, Picture};
 use crate::projection::pieces::{arrow, client};
-use crate::scene::{
-    Area, ClientGlyph, Drawing, GroupArea, Hue, Label, Mark, PowerButton, Role, Shape, Spot,
-    SpotTarget, StagePieces, Subject,
-};
 use lettering::Lettering;
 use magnified::TokenRemark;
 use std::rc::Rc;

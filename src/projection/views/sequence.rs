@@ -22,13 +22,13 @@ mod story;
 mod window;
 
 use super::{ViewMoment, notice};
+use crate::depiction::{Purpose, Sequence};
 use crate::dynamo::ids::KeyId;
 use crate::projection::facts::Facts;
 use crate::projection::facts::key_trace::Reader;
 use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
 use crate::projection::picture::Picture;
 use crate::projection::pieces::TEXT;
-use crate::scene::{Purpose, Sequence};
 use crate::sim::history::BranchId;
 use crate::sim::traffic::Sample;
 use crate::text::page::{export, sequence as words};

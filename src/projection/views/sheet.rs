@@ -1,15 +1,15 @@
 //! The views' drawing kit. Its functions make marks on the stage. A sheet applies them to one part of it, in
 //! unscaled CSS pixels from that part's upper left corner.
 
+use crate::depiction::{
+    Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, Spot, SpotTarget, StageAction,
+    StageButton, point_attr, push_point, px,
+};
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::pieces::TEXT;
 use crate::projection::pieces::cart::Chip;
 use crate::projection::route::Route;
 use crate::projection::typeset::{Font, anchored};
-use crate::scene::{
-    Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, Spot, SpotTarget, StageAction,
-    StageButton, point_attr, push_point, px,
-};
 use crate::text::width::wrap;
 
 #[derive(Clone, Copy, Debug)]
@@ -258,7 +258,7 @@ pub(super) fn line(from: Point, to: Point, role: Role) -> Mark {
 }
 
 pub(super) fn polyline(points: impl IntoIterator<Item = Point>, role: Role) -> Mark {
-    role.path(crate::scene::polyline(&Vec::from_iter(points)))
+    role.path(crate::depiction::polyline(&Vec::from_iter(points)))
 }
 
 /// Returns a line with an arrowhead at `to`.

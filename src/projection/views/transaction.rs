@@ -8,9 +8,9 @@ mod rounds;
 
 use super::sheet::Sheet;
 use super::{Arranged, ViewMoment, footer};
+use crate::depiction::Omit;
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
-use crate::scene::Omit;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sort::Sorted;

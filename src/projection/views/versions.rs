@@ -19,9 +19,9 @@ mod verdict;
 
 use super::sheet::{NOTE, Sheet, Slot};
 use super::{Arranged, ViewMoment, footer};
+use crate::depiction::{Anchor, Area, Drawing, Omit, Order};
 use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, MARGIN};
-use crate::scene::{Anchor, Area, Drawing, Omit, Order};
 use crate::text::page::{labels, version_view as words};
 use figure::WholeGraph;
 use graph::Graph;

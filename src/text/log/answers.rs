@@ -1,7 +1,7 @@
 //! Log lines for the result of a request, as its client sees it.
 
 use super::{RequestSubject, Tally, length, list};
-use crate::scene::{RequestKind, RequestOutcome};
+use crate::depiction::{RequestKind, RequestOutcome};
 use crate::time::SimDuration;
 
 #[derive(Clone, Copy, Debug)]

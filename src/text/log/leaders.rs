@@ -1,7 +1,7 @@
 //! Log lines for leaders, followers and elections.
 
 use super::{RequestSubject, length};
-use crate::scene::RequestKind;
+use crate::depiction::RequestKind;
 use crate::time::SimDuration;
 
 pub fn no_leader(ask: RequestSubject<'_>) -> String {

@@ -1,7 +1,7 @@
 //! Log lines for requests that can't meet PR or PW, or need more than N replicas.
 
 use super::{RequestSubject, quorum_letter};
-use crate::scene::RequestKind;
+use crate::depiction::RequestKind;
 
 pub fn more_than_n(node: &str, ask: RequestSubject<'_>, n: u8, asked: u8) -> String {
     format!(

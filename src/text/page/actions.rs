@@ -1,7 +1,7 @@
 //! The list of actions under "Add a step", and the everyday words that find them.
 
+use crate::depiction::{Action, ActionGroup};
 use crate::dynamo::policy::Knob;
-use crate::scene::{Action, ActionGroup};
 
 pub(crate) const TITLE: &str = "Add a step";
 pub(crate) const SEARCH: &str = "Type a step, or find an action or a rule";

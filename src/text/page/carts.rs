@@ -1,6 +1,6 @@
 //! Text for the carts on cards and messages.
 
-use crate::scene::{FlightLabel, HeldValue, KeyCount};
+use crate::depiction::{FlightLabel, HeldValue, KeyCount};
 use crate::text::log;
 use crate::text::terms::LOG_ENTRY;
 
@@ -113,7 +113,7 @@ pub(crate) fn dropped(text: &str) -> String {
 
 /// Returns a message's label with its values, for lists and screen readers.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn with_cargo(flight: &crate::scene::FlightGlyph) -> String {
+pub(crate) fn with_cargo(flight: &crate::depiction::FlightGlyph) -> String {
     let label = super::flight(&flight.label);
     flight.cargo.as_ref().map_or_else(|| label.to_string(), |cargo| format!("{label}: {cargo}"))
 }

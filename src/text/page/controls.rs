@@ -1,6 +1,6 @@
 //! Labels for the control bar, the bottom sheet on phones, and a node's pop-up menu.
 
-use crate::scene::{Classic, QuorumPanel, QuorumVerdict};
+use crate::depiction::{Classic, QuorumPanel, QuorumVerdict};
 
 pub(crate) const BAR: &str = "Requests, quorums and playback";
 pub(crate) const QUORUM: &str = "Quorum settings";
@@ -85,6 +85,6 @@ pub(crate) fn on_node(action: &str, node: &str) -> String {
 }
 
 /// Names a request, as in "Alice's put".
-pub(crate) fn request(panel: &crate::scene::RequestPanel) -> String {
+pub(crate) fn request(panel: &crate::depiction::RequestPanel) -> String {
     format!("{}'s {}", panel.client, super::request_kind(panel.kind).to_ascii_lowercase())
 }

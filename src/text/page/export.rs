@@ -1,7 +1,7 @@
 //! Labels for exports and their dialog.
 
 use super::time;
-use crate::scene::FlightRole;
+use crate::depiction::FlightRole;
 use crate::time::SimTime;
 use std::fmt::Display;
 use std::ops::RangeInclusive;

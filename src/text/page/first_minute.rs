@@ -1,6 +1,6 @@
 //! Text for the first-minute introduction. Names and numbers come from the run.
 
-use crate::scene::Beat;
+use crate::depiction::Beat;
 
 pub const SKIP: &str = "Skip to the workbench";
 #[cfg(target_arch = "wasm32")]

@@ -1,7 +1,7 @@
 //! The words of the History view, and of the card for typing a history.
 
 use crate::check::consistency::{Consistency, Link, Unfit};
-use crate::scene::{BarEnd, Guarantee};
+use crate::depiction::{BarEnd, Guarantee};
 use crate::text::history::{kept, name};
 use crate::text::log;
 

@@ -1,7 +1,7 @@
 //! Text for setting and doing homework.
 
 use super::practice;
-use crate::scene::PracticeKind;
+use crate::depiction::PracticeKind;
 use crate::sim::names::{isolated, without_overrides};
 
 pub(crate) const HOMEWORK: &str = "Homework";

@@ -4,8 +4,8 @@ mod balance;
 
 pub(crate) use balance::{Busiest, TYPICAL, Typical};
 
+use crate::depiction::{Copies, ValueKind};
 use crate::dynamo::ring::spread::Moved;
-use crate::scene::{Copies, ValueKind};
 use crate::text::log;
 
 pub(crate) const PREVIEW: &str = "Preview";

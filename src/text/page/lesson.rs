@@ -1,9 +1,9 @@
 //! Labels for the lesson player. Lesson content is in `lessons/`.
 
 use super::labels;
+use crate::depiction::{LessonEnd, LessonProgress, Onward, Pad, PadButton, ReviewRow, ValueKind};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{LessonEnd, LessonProgress, Onward, Pad, PadButton, ReviewRow, ValueKind};
 use crate::sim::client::OpKind;
 use crate::sim::command::ClientOp;
 use crate::sim::names::isolated;

@@ -1,6 +1,6 @@
 //! Labels for the lesson list.
 
-use crate::scene::LessonProgress;
+use crate::depiction::LessonProgress;
 
 pub const PUZZLE: &str = "The puzzle";
 /// Replaces the puzzle's result in a learner's receipt, if the puzzle has changed since.

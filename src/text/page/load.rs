@@ -2,8 +2,8 @@
 
 use super::keys::number;
 use crate::check::leader_replay::LeaderReplay;
+use crate::depiction::{Bottleneck, Load, NodeLoad, Score};
 use crate::dynamo::ids::NodeId;
-use crate::scene::{Bottleneck, Load, NodeLoad, Score};
 use crate::sim::traffic::{LatencyGoal, Traffic};
 use crate::text::log::{self, many};
 use crate::time::SimDuration;

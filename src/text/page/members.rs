@@ -1,7 +1,7 @@
 //! Labels for membership status and ring views.
 
+use crate::depiction::MemberStatus;
 use crate::dynamo::failure_detector::phi::THRESHOLD;
-use crate::scene::MemberStatus;
 
 /// Labels a node that is joining, is leaving or has left. Returns an empty string for a regular member.
 pub fn member_status(member_status: MemberStatus) -> String {

@@ -1,10 +1,10 @@
 //! Text for sets and counters: a client's controls, and their picture in the Versions view.
 
 use super::{actor_name, clock_event};
+use crate::depiction::ValueKind;
 use crate::dynamo::clock::Dot;
 use crate::dynamo::crdt::DataType;
 use crate::dynamo::crdt::counter::{Column, CounterRule};
-use crate::scene::ValueKind;
 use crate::sim::names::Names;
 use crate::text::log;
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! Labels and field values for the network card.
 
-use crate::scene::{Chance, LinkChange, LinkFate, LinkRow, Route};
+use crate::depiction::{Chance, LinkChange, LinkFate, LinkRow, Route};
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;

@@ -1,7 +1,7 @@
 //! Labels for partitions and clock skew.
 
 use super::network::exact_length;
-use crate::scene::{NamedEnd, PartitionProblem, StandingGroup};
+use crate::depiction::{NamedEnd, PartitionProblem, StandingGroup};
 use crate::text::log::list;
 
 pub fn group(number: u16) -> String {

@@ -2,8 +2,8 @@
 
 use super::Texts;
 use super::ring::Errand;
+use crate::depiction::{NodeState, QuorumResult, RequestKind};
 use crate::dynamo::paxos::Phase;
-use crate::scene::{NodeState, QuorumResult, RequestKind};
 use crate::text::log;
 use crate::time::SimDuration;
 use std::rc::Rc;

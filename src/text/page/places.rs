@@ -1,12 +1,12 @@
 //! The picture of racks and data centers, and the buttons that act on them.
 
-use crate::scene::{Place, PlaceAction};
+use crate::depiction::{Place, PlaceAction};
 use crate::sim::latency::Latency;
 use crate::text::log;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod card {
-    use crate::scene::Places;
+    use crate::depiction::Places;
 
     pub(crate) const TITLE: &str = "Racks and regions";
     pub(crate) const NOTE: &str = "Racks and regions use Cassandra, and start a new run.";

@@ -6,8 +6,8 @@ pub(crate) mod merkle;
 pub(crate) mod partition;
 
 #[cfg(target_arch = "wasm32")]
-use crate::scene::Onward;
-use crate::scene::PracticeKind;
+use crate::depiction::Onward;
+use crate::depiction::PracticeKind;
 
 pub(crate) const PRACTICE: &str = "Practice";
 pub(crate) const ANSWER_FIRST: &str = "Answer first. Then you can look inside and change things.";

@@ -1,9 +1,9 @@
 //! The Repair view's words. A function that returns several wordings lists the longest first.
 
 use super::carts::BETWEEN_SIBLINGS;
+use crate::depiction::ValueKind;
 use crate::dynamo::merkle::Shape;
 use crate::dynamo::version::Record;
-use crate::scene::ValueKind;
 use crate::text::log::{self, short_hash};
 use crate::text::page::keys::{number, part};
 use std::ops::Range;
@@ -219,7 +219,7 @@ pub(crate) fn given_up(node: &str, peer: &str) -> String {
 /// The texts of the Repair view's card, which is shown beside the stage.
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod card {
-    use crate::scene::TreePlace;
+    use crate::depiction::TreePlace;
 
     pub(crate) const TITLE: &str = "Merkle trees";
     pub(crate) const REPLICAS: [&str; 2] = ["Left replica", "Right replica"];

@@ -1,13 +1,13 @@
 //! Labels for requests, replies and messages in flight.
 
 use super::{conditions, milliseconds, ordinal, time};
-use crate::dynamo::message::{MessageKind, Part};
-use crate::scene::conditions::Undecided;
-use crate::scene::{
+use crate::depiction::conditions::Undecided;
+use crate::depiction::{
     Activity, AfterWait, AskedPart, CoordinationPanel, Counted, FlightLabel, FlightStatus, Hop,
     HopEnd, MessageEnd, NodeState, ReplicaAnswer, ReplicaProgress, RequestEnding, RequestKind,
     RequestOutcome, RequestPanel, StaleReadPanel, Unheard, Wait,
 };
+use crate::dynamo::message::{MessageKind, Part};
 use crate::sim::flight::Loss;
 use crate::text::log;
 use crate::time::SimTime;

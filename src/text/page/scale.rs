@@ -2,8 +2,8 @@
 
 use super::keys::number;
 use crate::check::scale::{SAVED_PERCENT, TRIAL_SECONDS};
+use crate::depiction::{ScaleLine, ScalePlot, ScalePoint};
 use crate::limits::VISITS_PER_SECOND_MAX;
-use crate::scene::{ScaleLine, ScalePlot, ScalePoint};
 use crate::text::log;
 
 pub(crate) const TITLE: &str = "How far does it scale?";

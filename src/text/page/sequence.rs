@@ -3,11 +3,11 @@
 pub(crate) mod remarks;
 
 use super::{merging, pieces};
+use crate::depiction::{NodeState, QuorumResult};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Envelope;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{NodeState, QuorumResult};
 use crate::sim::flight::Loss;
 use crate::sim::names::Names;
 use crate::text::log;

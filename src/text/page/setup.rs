@@ -1,9 +1,9 @@
 //! The Setup panel, and the words for what a setting changed.
 
 use super::{count_choice, knob, knob_value, network_preset, preset, quorum_count_name};
+use crate::depiction::CountRow;
 use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, QuorumMode, System, Topology};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::CountRow;
 use crate::sim::ledger::Resolution;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Setup;

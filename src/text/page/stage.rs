@@ -2,7 +2,7 @@
 
 use super::labels::SUSPECTED;
 use super::{OLD_RING, clock_badge, member_status, node_state, node_state_unread, suspected_by};
-use crate::scene::{
+use crate::depiction::{
     FlightLabel, FlightStatus, Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind,
     RequestOutcome,
 };

@@ -2,9 +2,9 @@
 
 use super::{other_system, setup};
 use crate::check::why::{Answer, Question};
+use crate::depiction::{CardTone, Lock};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Outcome;
-use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
 use crate::sim::names::Names;
 use crate::sim::story::{Blocker, CartChange};

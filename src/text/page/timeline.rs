@@ -2,8 +2,8 @@
 
 use super::time;
 use crate::checked::truncate;
+use crate::depiction::{Landmark, LandmarkKind, StrokePart};
 use crate::dynamo::message::MessageKind;
-use crate::scene::{Landmark, LandmarkKind, StrokePart};
 use crate::text::excerpt::excerpt;
 use crate::text::log;
 use crate::text::width::{Weight, width};

@@ -1,7 +1,7 @@
 //! The words of the Versions view. Lists of alternatives go from longest to shortest.
 
 use super::{clock_offset, time_stamp};
-use crate::scene::Order;
+use crate::depiction::Order;
 use crate::text::log;
 use std::cmp::Ordering;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Labels for versions, clocks and timestamps.
 
+use crate::depiction::{ClockEntry, LostWrite, Replaces, VersionClock};
 use crate::dynamo::clock::Actor;
-use crate::scene::{ClockEntry, LostWrite, Replaces, VersionClock};
 use crate::sim::command::Seed;
 use crate::sim::fill;
 use crate::sim::names::Names;

@@ -1,6 +1,6 @@
 //! The names of the stage's views.
 
-use crate::scene::StageView;
+use crate::depiction::StageView;
 
 pub(crate) const SWITCH: &str = "View";
 pub(crate) const OTHERS: &str = "More";

@@ -1,8 +1,8 @@
 //! The words of a lesson's charts of visits. Lists of wordings go from longest to shortest.
 
 use super::compare::whole_ms;
+use crate::depiction::Chart;
 use crate::dynamo::policy::{Policy, ReadContacts};
-use crate::scene::Chart;
 use crate::text::log;
 use crate::time::SimDuration;
 

@@ -1,8 +1,8 @@
 //! Text for the workbench's header, headline and panels.
 
 use crate::check::findings::Finding;
+use crate::depiction::{FlightRole, KnobRow, SystemPanel};
 use crate::dynamo::ids::OpId;
-use crate::scene::{FlightRole, KnobRow, SystemPanel};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::text::log;

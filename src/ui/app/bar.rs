@@ -4,7 +4,7 @@
 use super::{App, PageMsg};
 use crate::app::Panel;
 use crate::checked::narrow;
-use crate::scene::{ClientPanel, Scene};
+use crate::depiction::{ClientPanel, Depiction};
 use crate::text::page::{self, controls as words};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
@@ -23,24 +23,25 @@ impl App {
     }
 
     /// Renders the control bar. `last` goes at the end of the row of playback buttons.
-    pub(super) fn bar(&self, scene: &Scene, last: Html) -> Html {
+    pub(super) fn bar(&self, depiction: &Depiction, last: Html) -> Html {
         let (form, position) = (self.bar_form(), self.model.position());
-        let waits =
-            (scene.in_flight == 0 && !scene.stage.nodes.is_empty() && !scene.waits.is_empty())
-                .then(|| page::waits(&scene.waits));
+        let waits = (depiction.in_flight == 0
+            && !depiction.stage.nodes.is_empty()
+            && !depiction.waits.is_empty())
+        .then(|| page::waits(&depiction.waits));
         // A phone has these in the header's menu.
         let faults = (form != BarForm::Phone).then(|| {
             html! {
                 <>
-                    <SplitSwitch is_partitioned={scene.stage.is_partitioned} can_split={scene.coordinators.len() > 1} />
+                    <SplitSwitch is_partitioned={depiction.stage.is_partitioned} can_split={depiction.coordinators.len() > 1} />
                     <WaitMenu />
                 </>
             }
         });
         html! {
             <section class="bar" aria-label={words::BAR} data-form={<&str>::from(form)} data-testid="bar">
-                <div class="bar-clients">{ for self.bar_clients(scene, form) }</div>
-                <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.document().has_levels()} idle_sloppy={self.model.document().why_sloppy_is_idle()}
+                <div class="bar-clients">{ for self.bar_clients(depiction, form) }</div>
+                <QuorumBar panel={depiction.quorum.clone()} has_levels={self.model.document().has_levels()} idle_sloppy={self.model.document().why_sloppy_is_idle()}
                     has_other_rule={self.model.document().has_other_rule()} preset={self.model.system().preset} {form} on_panel={&self.callbacks.on_panel} />
                 <div class="bar-time" role="group" aria-label={page::labels::TIME}>
                     <>{ for faults }</>
@@ -48,14 +49,14 @@ impl App {
                     <>{ last }</>
                 </div>
                 <div class="bar-backdrop" />
-                <div class="bar-seek">{ for (form == BarForm::Desk).then(|| seek(position.now, &scene.timeline)) }</div>
+                <div class="bar-seek">{ for (form == BarForm::Desk).then(|| seek(position.now, &depiction.timeline)) }</div>
                 <span class="flight-count muted">{ waits }</span>
             </section>
         }
     }
 
-    fn bar_clients(&self, scene: &Scene, form: BarForm) -> impl Iterator<Item = Html> {
-        let count = scene.clients.len();
+    fn bar_clients(&self, depiction: &Depiction, form: BarForm) -> impl Iterator<Item = Html> {
+        let count = depiction.clients.len();
         let only = (form == BarForm::Phone).then(|| usize::from(self.phone_client) % count.max(1));
         let room = match form {
             BarForm::Desk if count <= 2 && self.screen.views == ViewsPlace::Row => 25,
@@ -63,14 +64,14 @@ impl App {
             BarForm::Phone => 18,
             _ => 16,
         };
-        let clients = scene.clients.iter().zip(self.model.drafts()).enumerate();
+        let clients = depiction.clients.iter().zip(self.model.drafts()).enumerate();
         clients.filter(move |(at, _)| only.is_none_or(|it| it == *at)).map(move |(at, (panel, draft))| {
-            let next = only.filter(|_| count > 1).map(|_| &scene.clients[(at + 1) % count]);
+            let next = only.filter(|_| count > 1).map(|_| &depiction.clients[(at + 1) % count]);
             // On a phone, one element serves all clients, so that its button for the next keeps the focus.
             let key = if only.is_some() { 0 } else { at };
             html! {
-                <BarClient {key} panel={panel.clone()} draft={draft.clone()} coordinators={scene.coordinators.clone()}
-                    proposal={self.model.run().forms().proposed_item(narrow(at))} {form} {room} has_conflict={scene.versions.live > 1}
+                <BarClient {key} panel={panel.clone()} draft={draft.clone()} coordinators={depiction.coordinators.clone()}
+                    proposal={self.model.run().forms().proposed_item(narrow(at))} {form} {room} has_conflict={depiction.versions.live > 1}
                     is_open={self.model.run().panel() == Panel::Client(panel.id)} on_panel={&self.callbacks.on_panel}>
                     { for next.map(|next| self.turn_button(next)) }
                 </BarClient>
@@ -88,8 +89,8 @@ impl App {
         }
     }
 
-    pub(super) fn client_panel(&self, scene: &Scene) -> Html {
-        let mut clients = scene.clients.iter().zip(self.model.drafts());
+    pub(super) fn client_panel(&self, depiction: &Depiction) -> Html {
+        let mut clients = depiction.clients.iter().zip(self.model.drafts());
         let Some((client, draft)) =
             clients.find(|it| self.model.run().panel() == Panel::Client(it.0.id))
         else {
@@ -97,7 +98,7 @@ impl App {
         };
         html! {
             <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} bar={self.bar_form()}
-                coordinators={scene.coordinators.clone()} is_shown=true />
+                coordinators={depiction.coordinators.clone()} is_shown=true />
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::notes::NotesMsg;
 use super::{App, PageMsg};
 use crate::app::{KeyChoice, LinkDraft, Panel, PartitionDraft};
-use crate::scene::Action;
+use crate::depiction::Action;
 use crate::ui::components::Blank;
 use crate::ui::folds::Fold;
 use crate::ui::link::AppLink;

@@ -4,7 +4,7 @@
 use super::App;
 use crate::app::examples::LECTURE;
 use crate::app::{ClientMsg, FileMsg, Msg, Playback, TimeMsg, ViewMsg};
-use crate::scene::{LectureCard, Scene, Size, Spotlight};
+use crate::depiction::{Depiction, LectureCard, Size, Spotlight};
 use crate::text::page::{self, embed as words, labels, lecture, workbench};
 use crate::ui::browser;
 use crate::ui::components::icons::{Icon, icon};
@@ -38,13 +38,13 @@ enum Action {
 
 impl App {
     pub(super) fn figure_page(&self, full_page: &str) -> Html {
-        let (scene, system) = (&*self.model.scene(), self.model.system());
+        let (depiction, system) = (&*self.model.depiction(), self.model.system());
         let card = self.model.run().cues().lecture();
-        let action = self.figure_action(scene, card.as_ref());
+        let action = self.figure_action(depiction, card.as_ref());
         let has_bar = self.screen.fits_bar && card.is_none();
         let watch = card.and_then(|card| card.watch);
-        let is_prompt = watch.is_some() || scene.headline.is_none();
-        let (text, tone) = match (watch, &scene.headline) {
+        let is_prompt = watch.is_some() || depiction.headline.is_none();
+        let (text, tone) = match (watch, &depiction.headline) {
             (Some(watch), _) => (watch, "is-prompt"),
             (None, Some(headline)) => (Rc::clone(&headline.text), headline.tone.class()),
             (None, None) if action == Some(Action::Put) => {
@@ -53,13 +53,13 @@ impl App {
             (None, None) => (self.model.document().title().into(), "is-prompt"),
         };
         let stage = html! {
-            <PlainStage stage={scene.stage.clone()} light={Spotlight::default()} on_node={None::<Callback<u16>>} />
+            <PlainStage stage={depiction.stage.clone()} light={Spotlight::default()} on_node={None::<Callback<u16>>} />
         };
         html! {
-            <main key="figure" class="page figure" data-testid="figure" data-now={scene.now.as_us().to_string()}>
+            <main key="figure" class="page figure" data-testid="figure" data-now={depiction.now.as_us().to_string()}>
                 <Headline {text} {tone} {is_prompt} />
-                { super::view::with_strip(stage, scene, false, None) }
-                <div class="figure-controls">{ for has_bar.then(|| self.figure_controls(scene)) }</div>
+                { super::view::with_strip(stage, depiction, false, None) }
+                <div class="figure-controls">{ for has_bar.then(|| self.figure_controls(depiction)) }</div>
                 <div class="figure-bar">
                     <p class="figure-system" data-testid="figure-system">
                         { page::badge(system.preset, system.quorum, system.mode, 0) }
@@ -76,18 +76,18 @@ impl App {
         }
     }
 
-    fn figure_controls(&self, scene: &Scene) -> Html {
+    fn figure_controls(&self, depiction: &Depiction) -> Html {
         html! {
-            <ContextProvider<VersionColors> context={VersionColors(scene.versions.clone())}>
-                { self.bar(scene, Html::default()) }
-                { self.client_panel(scene) }
+            <ContextProvider<VersionColors> context={VersionColors(depiction.versions.clone())}>
+                { self.bar(depiction, Html::default()) }
+                { self.client_panel(depiction) }
             </ContextProvider<VersionColors>>
         }
     }
 
     /// Returns what the embedded figure's button does now. Returns `None` for an empty cluster without clients, where
     /// nothing can happen.
-    fn figure_action(&self, scene: &Scene, card: Option<&LectureCard>) -> Option<Action> {
+    fn figure_action(&self, depiction: &Depiction, card: Option<&LectureCard>) -> Option<Action> {
         let position = self.model.position();
         Some(match card {
             Some(card) if card.is_playing => Action::Skip,
@@ -95,7 +95,7 @@ impl App {
             None if position.playback != Playback::Paused => Action::Pause,
             None if !position.quiet => Action::Play,
             None if !position.at_start => Action::Replay,
-            None => scene.clients.first().map(|_| Action::Put)?,
+            None => depiction.clients.first().map(|_| Action::Put)?,
         })
     }
 

@@ -2,7 +2,7 @@
 
 use super::App;
 use crate::app::{FirstMinuteMsg, LessonMsg, Tab};
-use crate::scene::{Beat, FirstMinuteScene};
+use crate::depiction::{Beat, FirstMinuteDepiction};
 use crate::text::page::{first_minute as words, lesson};
 use crate::ui::browser;
 use crate::ui::components::{ONWARD, brand};
@@ -23,8 +23,8 @@ pub(super) fn note_visit() {
 }
 
 impl App {
-    pub(super) fn first_minute_page(&self, scene: FirstMinuteScene) -> Html {
-        let FirstMinuteScene { beat, headline, detail, onward, light } = scene;
+    pub(super) fn first_minute_page(&self, depiction: FirstMinuteDepiction) -> Html {
+        let FirstMinuteDepiction { beat, headline, detail, onward, light } = depiction;
         let link = &self.callbacks.link;
         let on_node = (beat == Beat::Invite)
             .then(|| link.reads(|node| Some(FirstMinuteMsg::Kill(node).into())));

@@ -5,7 +5,7 @@ use super::App;
 use crate::app::lesson_mode;
 use crate::app::rules_switched_off;
 use crate::app::{ClusterMsg, LessonMsg, MoveWord};
-use crate::scene::{LessonPanel, LessonPart, LessonScene, NodeState, Pad, Scene};
+use crate::depiction::{Depiction, LessonDepiction, LessonPanel, LessonPart, NodeState, Pad};
 use crate::text::page::{labels, lesson as words, switched_off, with_mode};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
@@ -20,8 +20,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 impl App {
-    pub(super) fn lesson_page(&self, lesson: &LessonScene) -> Html {
-        let scene = &*self.model.scene();
+    pub(super) fn lesson_page(&self, lesson: &LessonDepiction) -> Html {
+        let depiction = &*self.model.depiction();
         let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
         let (offer, task) = (self.model.run().offer(), self.model.task_status());
         let counts = words::counts(self.model.system().quorum, offer.counts);
@@ -29,7 +29,7 @@ impl App {
         let rules_off =
             switched_off::list(&rules_switched_off(self.model.run()), !counts.is_empty());
         let overflow = match self.model.run().lesson_table() {
-            None => overflow_style(&scene.stage),
+            None => overflow_style(&depiction.stage),
             Some(_) => String::new(),
         };
         let has_table = self.model.run().lesson_table().is_some();
@@ -48,10 +48,10 @@ impl App {
                 { self.top_bar() }
                 <div class="lesson-side">
                     <LessonCard card={lesson.card.clone()} task={task.clone()} {earlier} {lead} note={self.note_on_page(&lesson.card)}>
-                        if lesson.pad.is_none() { { for self.anti_entropy(scene, lesson) } }
+                        if lesson.pad.is_none() { { for self.anti_entropy(depiction, lesson) } }
                     </LessonCard>
                     <div class="lesson-why-slot">{ for self.model.run().overlays().why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
-                    { self.side_panel(scene, lesson) }
+                    { self.side_panel(depiction, lesson) }
                 </div>
                 <LessonNav card={lesson.card.clone()} is_playing={self.model.is_moving()} {task} onward={self.model.onward_in_lecture()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
@@ -62,17 +62,17 @@ impl App {
                                 { for rules_off.map(|text| html! { <span data-testid="lesson-rules-off">{ text }</span> }) }
                             }
                         </p>
-                        { for (scene.stage.is_partitioned && may_heal).then(|| self.heal_all()) }
-                        <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
+                        { for (depiction.stage.is_partitioned && may_heal).then(|| self.heal_all()) }
+                        <HoldAllBar key="hand" flights={depiction.stage.flights.clone()} holds_all={depiction.network.is_yours} />
                         { self.lecture_contents() }
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>
-                    { self.model.run().lesson_table().map_or_else(|| self.page_view(scene, Some(lesson)), |rows| table(&rows)) }
+                    { self.model.run().lesson_table().map_or_else(|| self.page_view(depiction, Some(lesson)), |rows| table(&rows)) }
                     <Notices notices={self.model.notices().to_vec()} />
                 </main>
                 <section class="lesson-time" aria-label={labels::TIME}>
-                    <div>{ for lesson.has_diagram.then(|| self.timeline(scene)) }</div>
-                    <ThinTransport position={self.model.position()} picture={scene.timeline.clone()}
+                    <div>{ for lesson.has_diagram.then(|| self.timeline(depiction)) }</div>
+                    <ThinTransport position={self.model.position()} picture={depiction.timeline.clone()}
                         is_unfolded={lesson.has_diagram} />
                 </section>
             </div>
@@ -80,11 +80,11 @@ impl App {
     }
 
     /// Renders a button that compares the two trees on the stage, if the puzzle allows that move.
-    fn anti_entropy(&self, scene: &Scene, lesson: &LessonScene) -> Option<Html> {
+    fn anti_entropy(&self, depiction: &Depiction, lesson: &LessonDepiction) -> Option<Html> {
         let is_allowed = matches!(lesson.card.part, LessonPart::Puzzles(_))
             && self.model.run().offer().has(MoveWord::AntiEntropy);
-        let [node, peer] = scene.stage.drawing.trees.as_ref().filter(|_| is_allowed)?.pair;
-        let glyph = |id: u16| scene.stage.nodes.get(usize::from(id));
+        let [node, peer] = depiction.stage.drawing.trees.as_ref().filter(|_| is_allowed)?.pair;
+        let glyph = |id: u16| depiction.stage.nodes.get(usize::from(id));
         let (one, other) = (glyph(node)?, glyph(peer)?);
         Some(html! {
             <button class="button" disabled={one.state != NodeState::Up} data-testid="lesson-anti-entropy"
@@ -95,15 +95,15 @@ impl App {
     }
 
     /// Renders the step's panel, or the message inspector if a message is selected.
-    fn side_panel(&self, scene: &Scene, lesson: &LessonScene) -> Html {
-        let has_message = scene.message.is_some();
+    fn side_panel(&self, depiction: &Depiction, lesson: &LessonDepiction) -> Html {
+        let has_message = depiction.message.is_some();
         if let Some(pad) = &lesson.pad
             && !has_message
         {
-            return self.pad(pad, scene, lesson);
+            return self.pad(pad, depiction, lesson);
         }
         let tab = |panel: &LessonPanel| {
-            let (id, title) = name(*panel, scene);
+            let (id, title) = name(*panel, depiction);
             html! {
                 <button key={id.clone()} class="panel-tab" aria-pressed={aria_bool(lesson.panel == Some(*panel))}
                     data-testid={format!("panel-{id}")}
@@ -112,10 +112,10 @@ impl App {
         };
         let card = match has_message {
             true => {
-                Some(html! { <MessageInspector key="message" panel={scene.message.clone()} /> })
+                Some(html! { <MessageInspector key="message" panel={depiction.message.clone()} /> })
             }
             false if self.model.run().overlays().why().is_some() => None,
-            false => lesson.panel.map(|panel| self.panel_card(panel, scene)),
+            false => lesson.panel.map(|panel| self.panel_card(panel, depiction)),
         };
         html! {
             <aside class="lesson-panel" tabindex="0" hidden={card.is_none()} aria-label={labels::PANELS} data-testid="lesson-panel">
@@ -125,58 +125,58 @@ impl App {
         }
     }
 
-    fn pad(&self, pad: &Rc<Pad>, scene: &Scene, lesson: &LessonScene) -> Html {
-        let clients = scene.clients.iter().zip(self.model.drafts());
+    fn pad(&self, pad: &Rc<Pad>, depiction: &Depiction, lesson: &LessonDepiction) -> Html {
+        let clients = depiction.clients.iter().zip(self.model.drafts());
         let rows = clients.filter(|(panel, _)| pad.clients.contains(&panel.id)).map(|(panel, draft)| {
             html! {
                 <ClientPad key={panel.id} pad={pad.clone()} panel={panel.clone()} draft={draft.clone()}
-                    coordinators={scene.coordinators.clone()} />
+                    coordinators={depiction.coordinators.clone()} />
             }
         });
         html! {
             <aside class="pad" aria-label={labels::PANELS} data-testid="lesson-panel">
                 if pad.has_settings {
-                    { self.panel_card(LessonPanel::Quorum, scene) }
+                    { self.panel_card(LessonPanel::Quorum, depiction) }
                 }
                 if pad.has_cut {
-                    <CutRow nodes={scene.coordinators.clone()} is_partitioned={scene.stage.is_partitioned} />
+                    <CutRow nodes={depiction.coordinators.clone()} is_partitioned={depiction.stage.is_partitioned} />
                 }
                 { for rows }
-                { for self.anti_entropy(scene, lesson) }
+                { for self.anti_entropy(depiction, lesson) }
             </aside>
         }
     }
 
-    fn panel_card(&self, panel: LessonPanel, scene: &Scene) -> Html {
+    fn panel_card(&self, panel: LessonPanel, depiction: &Depiction) -> Html {
         match panel {
             LessonPanel::Client(id) => {
-                let client = scene.clients.iter().zip(self.model.drafts()).nth(id.into());
+                let client = depiction.clients.iter().zip(self.model.drafts()).nth(id.into());
                 client.map_or_else(Html::default, |(panel, draft)| {
                     html! {
                         <ClientCard key={id} panel={panel.clone()} draft={draft.clone()}
-                            coordinators={scene.coordinators.clone()} is_shown=true />
+                            coordinators={depiction.coordinators.clone()} is_shown=true />
                     }
                 })
             }
             LessonPanel::Quorum => {
                 html! {
-                    <QuorumCard panel={scene.quorum.clone()} caveat={self.model.document().quorum_caveat()}>
+                    <QuorumCard panel={depiction.quorum.clone()} caveat={self.model.document().quorum_caveat()}>
                         <PuzzleRules panel={self.model.system()} />
                     </QuorumCard>
                 }
             }
-            LessonPanel::Request => html! { <RequestCard panel={scene.request.clone()} /> },
-            LessonPanel::Replicas => html! { <ReplicasCard panel={scene.replicas.clone()} /> },
+            LessonPanel::Request => html! { <RequestCard panel={depiction.request.clone()} /> },
+            LessonPanel::Replicas => html! { <ReplicasCard panel={depiction.replicas.clone()} /> },
             LessonPanel::Messages => html! {
                 <key="messages">
-                    <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
-                    { Self::flight_list(scene) }
+                    <WaitingList flights={depiction.stage.flights.clone()} holds_all={depiction.network.is_yours} />
+                    { Self::flight_list(depiction) }
                 </>
             },
             LessonPanel::Rules => self.rules(),
             LessonPanel::Network => html! {
                 <key="network-and-time">
-                    { self.network(scene) }
+                    { self.network(depiction) }
                     <WaitCard />
                 </>
             },
@@ -213,10 +213,10 @@ fn table(rows: &[Vec<String>]) -> Html {
 }
 
 /// Returns a panel's test ID and tab label.
-fn name(panel: LessonPanel, scene: &Scene) -> (String, AttrValue) {
+fn name(panel: LessonPanel, depiction: &Depiction) -> (String, AttrValue) {
     let (id, title) = match panel {
         LessonPanel::Client(id) => {
-            let name = scene.clients.get(usize::from(id)).map(|client| client.name.clone());
+            let name = depiction.clients.get(usize::from(id)).map(|client| client.name.clone());
             return (format!("client-{id}"), name.unwrap_or_default().into());
         }
         LessonPanel::Key => ("key", labels::KEY),

@@ -2,7 +2,7 @@
 
 use super::{App, PageMsg};
 use crate::app::{LessonMsg, SpeakerNotes};
-use crate::scene::{AnswerForm, LessonCard, LessonPart};
+use crate::depiction::{AnswerForm, LessonCard, LessonPart};
 use crate::text::page::{lesson, notes as words};
 use crate::ui::browser;
 use crate::ui::components::LessonTool;

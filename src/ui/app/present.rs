@@ -39,7 +39,7 @@ impl App {
     /// Applies a client's action. If it starts a request, closes the client's panel and dismisses earlier informational
     /// notices.
     pub(super) fn apply_for_client(&mut self, msg: Msg, context: &Context<Self>) {
-        let request = |app: &Self| app.model.scene().request.as_ref().map(|request| request.op);
+        let request = |app: &Self| app.model.depiction().request.as_ref().map(|request| request.op);
         let before = request(self);
         let notices = self.model.notices().to_vec();
         self.apply(msg, context);

@@ -6,7 +6,7 @@ use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, DemoState, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel,
     Tab, TimeMsg, ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
-use crate::scene::NodeState;
+use crate::depiction::NodeState;
 use crate::text::page::help::ShortcutAction;
 use crate::ui::browser;
 use crate::ui::components::{ACTION_SEARCH, Blank, open_demo, previous_demo, resume_demo};
@@ -62,7 +62,7 @@ impl App {
             ShortcutAction::Heal => Some(ClusterMsg::heal().into()),
             ShortcutAction::NextMessage => self.next_message(),
             ShortcutAction::BeNetwork => {
-                let holds_all = self.model.scene().network.is_yours;
+                let holds_all = self.model.depiction().network.is_yours;
                 Some(ClusterMsg::hold_all(!holds_all).into())
             }
             ShortcutAction::DeliverNext => Some(ClusterMsg::DeliverNext.into()),
@@ -128,25 +128,25 @@ impl App {
     }
 
     fn client(&self, place: usize) -> Option<u16> {
-        self.model.scene().clients.get(place).map(|client| client.id)
+        self.model.depiction().clients.get(place).map(|client| client.id)
     }
 
     /// Returns the node for a digit key, counting from 1.
     fn numbered_node(&self, key: &str) -> Option<u16> {
         let number: usize = key.parse().ok()?;
-        let scene = self.model.scene();
-        scene.stage.nodes.get(number.checked_sub(1)?).map(|node| node.id)
+        let depiction = self.model.depiction();
+        depiction.stage.nodes.get(number.checked_sub(1)?).map(|node| node.id)
     }
 
     fn selected_node(&self) -> Option<(u16, NodeState)> {
-        let scene = self.model.scene();
-        if let Some(node) = &scene.node {
+        let depiction = self.model.depiction();
+        if let Some(node) = &depiction.node {
             return Some((node.id, node.state));
         }
         if !self.has_short_menus() {
             return None;
         }
-        let node = scene.stage.nodes.iter().find(|node| Some(node.id) == self.menu)?;
+        let node = depiction.stage.nodes.iter().find(|node| Some(node.id) == self.menu)?;
         Some((node.id, node.state))
     }
 
@@ -170,8 +170,8 @@ impl App {
     /// Returns the action that selects the next in-flight message on the stage. After the last message, it wraps around to
     /// the first.
     fn next_message(&self) -> Option<Msg> {
-        let scene = self.model.scene();
-        let flights = &scene.stage.flights;
+        let depiction = self.model.depiction();
+        let flights = &depiction.stage.flights;
         let selected = flights.iter().position(|flight| flight.selected);
         let next = selected.map_or(0, |place| (place + 1) % flights.len());
         flights.get(next).map(|flight| ViewMsg::SelectMessage(Some(flight.id)).into())
@@ -179,13 +179,13 @@ impl App {
 
     /// Closes the selected message, or else the selected node, or else the open panel.
     fn close_topmost(&mut self, context: &Context<Self>) {
-        let scene = self.model.scene();
+        let depiction = self.model.depiction();
         if self.model.run().overlays().why().is_some() || self.model.run().overlays().shares_clock()
         {
             self.apply(WhyMsg::Close, context);
-        } else if scene.message.is_some() {
+        } else if depiction.message.is_some() {
             self.apply(ViewMsg::SelectMessage(None), context);
-        } else if scene.node.is_some() {
+        } else if depiction.node.is_some() {
             self.show_actions(None, context);
             self.apply(ViewMsg::SelectNode(None), context);
         } else if WatchedVisit::of(self.model.run()).is_some()

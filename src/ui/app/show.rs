@@ -4,7 +4,7 @@ use super::App;
 use super::workbench::Column;
 use crate::app::story::TextMsg;
 use crate::app::{LessonMsg, Msg, Panel, PracticeMsg, ViewMsg, WhyMsg};
-use crate::scene::{Action, LessonPanel, Question};
+use crate::depiction::{Action, LessonPanel, Question};
 use crate::ui::components::{
     ACTION_SEARCH, ACTIONS_TITLE, COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, MORE_BUTTON,
     NODE_ACTIONS, OPEN_RISKS, REPLAY_BUTTONS, RISKS_TITLE, SETUP_TITLE, SHOP_TITLE, SIDE_BY_SIDE,
@@ -143,7 +143,7 @@ impl App {
 
     /// Goes back to the list of steps. If that's already showing, closes the presenter view's column.
     pub(super) fn leave_panel(&mut self, context: &Context<Self>) {
-        match self.column(&self.model.scene()) {
+        match self.column(&self.model.depiction()) {
             Column::Steps => self.unfolded.set(Fold::Details, false),
             Column::Text => self.apply(TextMsg::Close, context),
             _ => {}
@@ -175,7 +175,7 @@ impl App {
     pub(super) fn toggle(&mut self, fold: Fold, context: &Context<Self>) {
         let was_open = match fold {
             Fold::Sheet => return self.toggle_sheet(context),
-            Fold::Log => self.column(&self.model.scene()) == Column::Log,
+            Fold::Log => self.column(&self.model.depiction()) == Column::Log,
             _ => self.unfolded.has(fold),
         };
         if fold != Fold::Timeline {
@@ -209,7 +209,7 @@ impl App {
         let is_in_lesson = self.model.is_in_lesson();
         let closed = match is_in_lesson {
             true => self.menu,
-            false => self.model.scene().node.as_ref().map(|node| node.id),
+            false => self.model.depiction().node.as_ref().map(|node| node.id),
         };
         self.menu = node.filter(|_| is_in_lesson);
         if node.is_some() || !is_in_lesson {

@@ -3,7 +3,7 @@
 use super::App;
 use crate::app::change::ChangePanel;
 use crate::app::{ClusterMsg, FileMsg, Tab, WatchedVisit};
-use crate::scene::{LessonScene, Onward, Scene};
+use crate::depiction::{Depiction, LessonDepiction, Onward};
 use crate::text::page::{labels, link_code};
 use crate::ui::components::homework::homework;
 use crate::ui::components::icons::{Icon, icon};
@@ -19,8 +19,8 @@ use yew::prelude::*;
 impl App {
     /// Renders the current page and the shared overlays.
     pub(super) fn layout(&self) -> Html {
-        let page = if let Some(scene) = self.model.first_minute() {
-            self.first_minute_page(scene)
+        let page = if let Some(depiction) = self.model.first_minute() {
+            self.first_minute_page(depiction)
         } else if let Some(full_page) = self.model.full_page_link().filter(|_| self.is_figure) {
             self.figure_page(full_page)
         } else if let Some(view) = self.model.homework() {
@@ -86,13 +86,13 @@ impl App {
         }
     }
 
-    pub(super) fn network(&self, scene: &Scene) -> Html {
+    pub(super) fn network(&self, depiction: &Depiction) -> Html {
         let callbacks = &self.callbacks;
         html! {
             <key="network">
-                <NetworkCard panel={scene.network.clone()} draft={self.link_draft.clone()}
+                <NetworkCard panel={depiction.network.clone()} draft={self.link_draft.clone()}
                     on_draft={&callbacks.on_link_draft}>
-                    <PartitionCard panel={scene.partition.clone()} draft={self.partition_draft.clone()}
+                    <PartitionCard panel={depiction.partition.clone()} draft={self.partition_draft.clone()}
                         on_draft={&callbacks.on_partition_draft} />
                 </NetworkCard>
             </>
@@ -103,9 +103,13 @@ impl App {
         html! { <RulesCard key="rules" panel={self.model.system()} /> }
     }
 
-    pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
+    pub(super) fn page_view(
+        &self,
+        depiction: &Depiction,
+        lesson: Option<&LessonDepiction>,
+    ) -> Html {
         let view = html! {
-            <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
+            <Stage stage={depiction.stage.clone()} inspected={depiction.node.clone()} menu={self.menu}
                 is_workbench={lesson.is_none()} change={ChangePanel::of(self.model.run())} pointed={self.pointed.clone()} presents={self.presents}
                 light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.run().overlays().why()?.light.clone())).unwrap_or_default()}
                 chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
@@ -113,7 +117,7 @@ impl App {
                 passing={lesson.and_then(|lesson| lesson.passing.clone())}
                 on_menu={&self.callbacks.on_menu} on_show={&self.callbacks.on_show} />
         };
-        with_strip(view, scene, lesson.is_none(), WatchedVisit::of(self.model.run()))
+        with_strip(view, depiction, lesson.is_none(), WatchedVisit::of(self.model.run()))
     }
 
     /// Renders the button that heals all partitions.
@@ -149,10 +153,10 @@ impl App {
         }
     }
 
-    pub(super) fn flight_list(scene: &Scene) -> Html {
+    pub(super) fn flight_list(depiction: &Depiction) -> Html {
         html! {
-            <FlightList flights={scene.stage.flights.clone()} in_flight={scene.in_flight}
-                holds_all={(!scene.network.weathers.is_empty()).then_some(scene.network.is_yours)} />
+            <FlightList flights={depiction.stage.flights.clone()} in_flight={depiction.in_flight}
+                holds_all={(!depiction.network.weathers.is_empty()).then_some(depiction.network.is_yours)} />
         }
     }
 
@@ -179,11 +183,11 @@ impl App {
 /// Adds the traffic strip (a chart with one bar a second) under `view`, if the run has one.
 pub(super) fn with_strip(
     view: Html,
-    scene: &Scene,
+    depiction: &Depiction,
     offers_visits: bool,
     visit: Option<WatchedVisit>,
 ) -> Html {
-    match scene.strip.clone() {
+    match depiction.strip.clone() {
         Some(strip) => {
             html! { <div class="with-strip">{ view }<TrafficStrip {strip} {offers_visits} {visit} /></div> }
         }

@@ -12,7 +12,9 @@ use crate::app::change::ChangeLine;
 use crate::app::repair_offer::RepairOffer;
 use crate::app::story::StoryMsg;
 use crate::app::{ClusterMsg, DemoPanel, DemoState, WhyMsg};
-use crate::scene::{Knob, MemberStatus, NodeGlyph, NodeState, Scene, SpotTarget, StageView};
+use crate::depiction::{
+    Depiction, Knob, MemberStatus, NodeGlyph, NodeState, SpotTarget, StageView,
+};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
@@ -29,63 +31,68 @@ use yew::prelude::*;
 
 impl App {
     pub(super) fn workbench(&self) -> Html {
-        let scene = &*self.model.scene();
-        let panel = self.column(scene);
+        let depiction = &*self.model.depiction();
+        let panel = self.column(depiction);
         // A typed history has nothing to do with the run.
         let demo = self.demo_panel().filter(|_| panel != Column::OwnHistory);
         let content = if self.presents {
-            self.presenter_parts(scene, panel, demo)
+            self.presenter_parts(depiction, panel, demo)
         } else {
-            self.workbench_parts(scene, panel, demo)
+            self.workbench_parts(depiction, panel, demo)
         };
         let name = if self.presents { "presenter" } else { "workbench" };
         html! {
-            <div key={name} class={classes!("page", name)} ~style={overflow_style(&scene.stage)} data-panel={<&str>::from(panel)} data-presents={self.presents.then_some("")}
-                data-in-scene={self.model.is_in_demo().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
-                data-folded={self.is_folded(scene).then_some("")}
+            <div key={name} class={classes!("page", name)} ~style={overflow_style(&depiction.stage)} data-panel={<&str>::from(panel)} data-presents={self.presents.then_some("")}
+                data-in-scene={self.model.is_in_demo().then_some("")} data-tone={depiction.headline.as_ref().map(|headline| headline.tone.class())}
+                data-folded={self.is_folded(depiction).then_some("")}
                 data-blank={self.model.document().is_blank().then_some("")}>
-                <ContextProvider<VersionColors> context={VersionColors(scene.versions.clone())}>{ content }</ContextProvider<VersionColors>>
+                <ContextProvider<VersionColors> context={VersionColors(depiction.versions.clone())}>{ content }</ContextProvider<VersionColors>>
             </div>
         }
     }
 
-    fn workbench_parts(&self, scene: &Scene, panel: Column, demo: Option<DemoPanel>) -> Html {
+    fn workbench_parts(
+        &self,
+        depiction: &Depiction,
+        panel: Column,
+        demo: Option<DemoPanel>,
+    ) -> Html {
         let has_timeline = self.unfolded.has(Fold::Timeline);
-        let is_folded = self.is_folded(scene);
+        let is_folded = self.is_folded(depiction);
         let views = Some(self.views()).filter(|it| it.place != ViewsPlace::Header);
         html! {
             <>
                 { self.top_bar() }
                 <main class="middle" aria-label={labels::STAGE}>
                     <div class="caption-row">
-                        { self.caption(scene, panel, demo.as_ref()) }
+                        { self.caption(depiction, panel, demo.as_ref()) }
                         <div class="stage-tools">
                             <div>{ for views.map(|views| html! { <ViewSwitch ..views /> }) }</div>
-                            <div>{ self.remedies(scene) }{ self.why_button(scene) }</div>
+                            <div>{ self.remedies(depiction) }{ self.why_button(depiction) }</div>
                         </div>
                     </div>
-                    { self.page_view(scene, None) }
+                    { self.page_view(depiction, None) }
                 </main>
                 // The bar comes first so that keyboard users don't have to tab through the log.
-                { self.bar(scene, if is_folded { self.unfold_button() } else { Html::default() }) }
+                { self.bar(depiction, if is_folded { self.unfold_button() } else { Html::default() }) }
                 <section class="time" hidden={!has_timeline} aria-label={page::lesson::TIMELINE}>
-                    <div class="time-lanes">{ for has_timeline.then(|| self.timeline(scene)) }</div>
+                    <div class="time-lanes">{ for has_timeline.then(|| self.timeline(depiction)) }</div>
                     { self.timeline_tools(None) }
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
                     <div>{ for demo.map(|panel| html! { <DemoCard {panel} /> }) }</div>
-                    { self.side(scene, panel) }
+                    { self.side(depiction, panel) }
                     <Notices notices={self.model.notices().to_vec()} button={self.model.notice_button()} />
                     <FoldButtons unfolded={self.unfolded} shows_log={panel == Column::Log} on_fold={&self.callbacks.on_fold}
-                        has_key_on_stage={scene.stage.drawing.spots.iter().any(|it| it.target == SpotTarget::Key)}>
-                        { self.fold_button(scene).unwrap_or_default() }
+                        has_key_on_stage={depiction.stage.drawing.spots.iter().any(|it| it.target == SpotTarget::Key)}>
+                        { self.fold_button(depiction).unwrap_or_default() }
                     </FoldButtons>
                 </aside>
             </>
         }
     }
 
-    fn caption(&self, scene: &Scene, panel: Column, demo: Option<&DemoPanel>) -> Html {
+    fn caption(&self, depiction: &Depiction, panel: Column, demo: Option<&DemoPanel>) -> Html {
         let has_run = panel != Column::OwnHistory;
         let is_new_system =
             panel == Column::Setup && self.model.document().is_blank() && !self.presents;
@@ -107,7 +114,7 @@ impl App {
             }
             _ => None,
         };
-        let headline = scene.headline.clone();
+        let headline = depiction.headline.clone();
         html! {
             <Caption key="caption" {headline} {watch} {in_past} {line} {has_offers} {on_switch} />
         }
@@ -115,24 +122,24 @@ impl App {
 
     /// Renders the buttons that end the current faults, such as one that restarts all nodes. Also renders other shortcuts
     /// that apply now, such as switching repair on.
-    fn remedies(&self, scene: &Scene) -> Html {
+    fn remedies(&self, depiction: &Depiction) -> Html {
         // Elsewhere the bar has it.
-        let has_heal = scene.stage.is_partitioned && self.bar_form() == BarForm::Phone;
+        let has_heal = depiction.stage.is_partitioned && self.bar_form() == BarForm::Phone;
         html! {
             <key="remedies">
-                { self.restart_all(scene) }
+                { self.restart_all(depiction) }
                 { for has_heal.then(|| self.heal_all()) }
-                { for self.gossip_switch(scene) }
+                { for self.gossip_switch(depiction) }
                 { for self.repair_switch() }
                 { for self.offer_of_setting() }
                 { for self.way_back_from_example().filter(|_| self.bar_form() != BarForm::Phone) }
-                <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
+                <HoldAllBar key="hand" flights={depiction.stage.flights.clone()} holds_all={depiction.network.is_yours} />
             </>
         }
     }
 
-    fn gossip_switch(&self, scene: &Scene) -> Option<Html> {
-        if scene.stage.view != StageView::Gossip {
+    fn gossip_switch(&self, depiction: &Depiction) -> Option<Html> {
+        if depiction.stage.view != StageView::Gossip {
             return None;
         }
         let switch = self.model.document().switch_on(Knob::Gossip)?;
@@ -178,9 +185,9 @@ impl App {
         Callback::from(move |_| messages.iter().for_each(|msg| link.send(msg.clone())))
     }
 
-    fn why_button(&self, scene: &Scene) -> Html {
+    fn why_button(&self, depiction: &Depiction) -> Html {
         // A demo's question takes the place of the headline that Why? would explain.
-        let has_question = scene.headline.as_ref().is_some_and(|headline| {
+        let has_question = depiction.headline.as_ref().is_some_and(|headline| {
             self.model.run().cues().demo_question().is_none() && headline.question.is_some()
         });
         html! {
@@ -189,13 +196,13 @@ impl App {
         }
     }
 
-    fn restart_all(&self, scene: &Scene) -> Html {
+    fn restart_all(&self, depiction: &Depiction) -> Html {
         let is_down = |node: &Rc<NodeGlyph>| {
             node.state == NodeState::Down && node.member_status != MemberStatus::Left
         };
         // A demo as written keeps the room for its headline.
         let is_scripted = self.model.is_in_demo() && self.model.way_back().is_none();
-        let is_offered = scene.stage.nodes.iter().any(is_down)
+        let is_offered = depiction.stage.nodes.iter().any(is_down)
             && !is_scripted
             && !self.model.has_run_behind_example();
         let label = page::workbench::RESTART_ALL;
@@ -210,19 +217,19 @@ impl App {
 
     /// Returns true if the current view is about many keys and has its own card: the Keys view when N can be changed, or a
     /// view of Merkle trees.
-    fn shows_keys(scene: &Scene) -> bool {
-        let has_keys = scene.stage.view == StageView::Keys && !scene.quorum.is_n_fixed;
-        has_keys || scene.stage.drawing.trees.is_some()
+    fn shows_keys(depiction: &Depiction) -> bool {
+        let has_keys = depiction.stage.view == StageView::Keys && !depiction.quorum.is_n_fixed;
+        has_keys || depiction.stage.drawing.trees.is_some()
     }
 
-    fn shows_load(scene: &Scene) -> bool {
-        scene.stage.view == StageView::Load
+    fn shows_load(depiction: &Depiction) -> bool {
+        depiction.stage.view == StageView::Load
     }
 
     pub(super) fn workbench_bar(&self) -> WorkbenchBar {
-        let scene = self.model.scene();
+        let depiction = self.model.depiction();
         WorkbenchBar {
-            is_partitioned: scene.stage.is_partitioned,
+            is_partitioned: depiction.stage.is_partitioned,
             views: self.views(),
             branches: Rc::new(self.model.branches()),
             demo: self.model.run().cues().lecture().map(|card| card.number),
@@ -234,7 +241,7 @@ impl App {
     }
 
     fn views(&self) -> ViewSwitchProps {
-        let picture = match &*self.model.scene().quorum {
+        let picture = match &*self.model.depiction().quorum {
             quorum if quorum.is_n_fixed => Picture::Leader,
             quorum if quorum.n_by_center.is_empty() => Picture::Ring,
             _ => Picture::Places,

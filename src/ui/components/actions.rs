@@ -5,7 +5,7 @@ use super::clock_offset::ClockOffset;
 use super::steps::{help, typed};
 use crate::app::story::{ClockChoice, Offered, TextMsg, find};
 use crate::app::{ClusterMsg, Msg, Panel, TypedSteps};
-use crate::scene::{Action, Knob};
+use crate::depiction::{Action, Knob};
 use crate::text::page::actions::{self as words, Rule};
 use crate::text::page::{steps, story_text};
 use crate::ui::attributes::aria_bool;

@@ -3,7 +3,7 @@
 
 use crate::app::Model;
 use crate::app::announcement;
-use crate::scene::Importance;
+use crate::depiction::Importance;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -58,8 +58,8 @@ impl Announcer {
 
     /// Queues new outcomes from the log.
     pub(crate) fn listen(&mut self, model: &Model) {
-        let scene = model.scene();
-        let lines = &scene.account;
+        let depiction = model.depiction();
+        let lines = &depiction.account;
         let outcomes = || lines.iter().rev().filter(|line| line.importance == Importance::Outcome);
         let latest = outcomes().next().map(|line| line.event);
         // Don't announce anything when rewinding.

@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::BranchMsg;
-use crate::scene::{BranchPanel, BranchRow};
+use crate::depiction::{BranchPanel, BranchRow};
 use crate::text::page;
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::use_link;

@@ -3,7 +3,7 @@
 use super::ChangeOffers;
 use crate::app::change::ChangeLine;
 use crate::app::verdicts::CURE_LESSON;
-use crate::scene::{CardTone, Cure, Headline};
+use crate::depiction::{CardTone, Cure, Headline};
 use crate::text::page::{conditions, labels, lesson, switched_off, workbench};
 use crate::ui::link::use_link;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::ViewMsg;
-use crate::scene::{ClockEntry, NodeColor, Sibling, VersionClock, VersionsPanel};
+use crate::depiction::{ClockEntry, NodeColor, Sibling, VersionClock, VersionsPanel};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::{color_class, version_class};
 use crate::ui::link::AppLink;

@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::ClusterMsg;
-use crate::scene::End;
+use crate::depiction::End;
 use crate::text::page::{self, labels};
 use crate::ui::browser;
 use crate::ui::link::use_link;

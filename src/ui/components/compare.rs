@@ -1,7 +1,7 @@
 //! The card that compares settings of R and W, and the button that opens it.
 
 use crate::app::{CompareMsg, ComparePanel, CompareState};
-use crate::scene::{SettingCell, SettingsTable, ShopperProblem};
+use crate::depiction::{SettingCell, SettingsTable, ShopperProblem};
 use crate::text::page::compare::{MEASURES, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;

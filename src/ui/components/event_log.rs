@@ -1,7 +1,7 @@
 //! The event log, newest line last. Clicking a line seeks to its event.
 
 use crate::app::TimeMsg;
-use crate::scene::{Importance, LogLine};
+use crate::depiction::{Importance, LogLine};
 use crate::text::page::{self, labels};
 use crate::ui::browser;
 use crate::ui::link::use_link;

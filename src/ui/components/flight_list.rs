@@ -3,7 +3,7 @@
 use super::data::variant;
 use super::hold_all::HoldAllSwitch;
 use crate::app::ViewMsg;
-use crate::scene::{FlightGlyph, FlightStatus};
+use crate::depiction::{FlightGlyph, FlightStatus};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::{aria_bool, role_class};
 use crate::ui::link::{AppLink, use_link};

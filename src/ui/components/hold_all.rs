@@ -3,7 +3,7 @@
 use super::data::variant;
 use super::icons::{Icon, icon};
 use crate::app::{ClusterMsg, MessageMsg, Msg, ViewMsg};
-use crate::scene::{FlightGlyph, FlightStatus};
+use crate::depiction::{FlightGlyph, FlightStatus};
 use crate::text::page;
 use crate::ui::attributes::{aria_bool, role_class};
 use crate::ui::link::{AppLink, use_link};

@@ -5,7 +5,7 @@ use super::icons::{Icon, icon};
 use super::node_actions::{NODE_ACTIONS, Target, node_actions};
 use super::why::prompts;
 use crate::app::ViewMsg;
-use crate::scene::{MemberStatus, NodePanel, NodeState, Prompt};
+use crate::depiction::{MemberStatus, NodePanel, NodeState, Prompt};
 use crate::text::page::{self, labels, ranges};
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::menu;

@@ -3,7 +3,7 @@
 use super::icons::{Icon, icon};
 use super::own_ring::own_ring_button;
 use crate::app::{ClusterMsg, KeysPanel, ViewMsg};
-use crate::scene::{Copies, KeysChoice};
+use crate::depiction::{Copies, KeysChoice};
 use crate::text::page::{self, keys::card as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;

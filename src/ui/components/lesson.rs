@@ -17,7 +17,7 @@ use super::homework::task_bar;
 use super::icons::{Icon, icon};
 use crate::app::homework::TaskStatus;
 use crate::app::{EarlierAttempt, LessonMsg};
-use crate::scene::{LessonCard as Card, LessonPart, Onward, TaskCard};
+use crate::depiction::{LessonCard as Card, LessonPart, Onward, TaskCard};
 use crate::text::page::{homework, lesson as words, practice as practice_words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};

@@ -3,7 +3,7 @@
 use super::choice::{Choice, SelectOption};
 use crate::app::{ClusterMsg, LinkDraft};
 use crate::checked::ExpectOrDefault;
-use crate::scene::{LinkChange, LinkRow, NamedEnd, NetworkPanel};
+use crate::depiction::{LinkChange, LinkRow, NamedEnd, NetworkPanel};
 use crate::text::page::{self, labels};
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};

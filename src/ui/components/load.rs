@@ -3,7 +3,7 @@
 use super::choice::{Choice, SelectOption};
 use super::shop::SHOP_TITLE;
 use crate::app::{ClusterMsg, LoadMsg, LoadPanel, ShopMsg};
-use crate::scene::{ScaleLine, ScalePlot, ScalePoint, Traffic};
+use crate::depiction::{ScaleLine, ScalePlot, ScalePoint, Traffic};
 use crate::text::page::keys::number;
 use crate::text::page::load::card as words;
 use crate::text::page::scale;

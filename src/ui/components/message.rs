@@ -6,7 +6,7 @@ use super::data::variant;
 use super::icons::{Icon, icon};
 use super::inspector::{close_button, fact, text};
 use crate::app::{MessageMsg, MoveWord, Msg, TimeMsg, ViewMsg};
-use crate::scene::{MessageCause, MessageEnd, MessagePanel};
+use crate::depiction::{MessageCause, MessageEnd, MessagePanel};
 use crate::text::page::{self, labels};
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};

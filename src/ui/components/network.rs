@@ -5,7 +5,7 @@ use super::data::variant;
 use super::hold_all::HoldAllSwitch;
 use super::link_rules::LinkRules;
 use crate::app::{ClusterMsg, LinkDraft, MoveWord};
-use crate::scene::{NetworkPanel, RouteRow};
+use crate::depiction::{NetworkPanel, RouteRow};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;

@@ -4,7 +4,7 @@ use super::clock_offset::ClockOffset;
 use super::disk_restore::DiskRestore;
 use super::icons::{Icon, icon};
 use crate::app::{ClientMsg, ClusterMsg, DataType, MoveWord, Msg};
-use crate::scene::{End, LeaderRole, MemberStatus, NodeState};
+use crate::depiction::{End, LeaderRole, MemberStatus, NodeState};
 use crate::text::page::{self, labels, lesson};
 use crate::ui::link::AppLink;
 use std::borrow::Cow;

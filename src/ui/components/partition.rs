@@ -5,7 +5,7 @@ use super::clock_offset::end_handle;
 use super::data::variant;
 use super::icons::{Icon, icon};
 use crate::app::{ClusterMsg, MoveWord, PartitionDraft};
-use crate::scene::{NamedEnd, PartitionPanel, StandingGroup};
+use crate::depiction::{NamedEnd, PartitionPanel, StandingGroup};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};

@@ -2,7 +2,7 @@
 
 use super::data::variant;
 use crate::app::{ClusterMsg, FileMsg};
-use crate::scene::{PlaceButton, Places};
+use crate::depiction::{PlaceButton, Places};
 use crate::text::page::places::card as words;
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};

@@ -8,7 +8,7 @@ use super::choice::choice_of;
 use super::icons::{Icon, icon};
 use super::switch::Switch;
 use crate::app::{ClusterMsg, MoveWord, Rule};
-use crate::scene::{CountRow, LeaderRisk, QuorumCount, QuorumPanel, QuorumVerdict};
+use crate::depiction::{CountRow, LeaderRisk, QuorumCount, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, controls, labels};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;

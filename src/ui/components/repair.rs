@@ -2,7 +2,7 @@
 
 use super::choice::{Choice, SelectOption};
 use crate::app::{ClusterMsg, Msg, ViewMsg};
-use crate::scene::{Knob, KnobRow, NodeName, ShownTrees, TreePlace};
+use crate::depiction::{Knob, KnobRow, NodeName, ShownTrees, TreePlace};
 use crate::text::page::{self, keys::card::store, repair::card as words};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;

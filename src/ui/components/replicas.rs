@@ -2,7 +2,7 @@
 
 use super::clock::{card_head, pip_button, shared_clock, sibling_lines};
 use super::data::variant;
-use crate::scene::{Agreement, NodeState, ReplicaRow, ReplicasPanel};
+use crate::depiction::{Agreement, NodeState, ReplicaRow, ReplicasPanel};
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;

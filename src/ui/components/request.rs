@@ -4,7 +4,7 @@ use super::clock::pip_button;
 use super::data::variant;
 use super::stale::stale_note;
 use super::why::why_button;
-use crate::scene::{
+use crate::depiction::{
     AskedPart, CoordinationPanel, Hop, HopChain, HopEnd, NodeColor, ReplicaAnswer, ReplicaProgress,
     RequestEnding, RequestOutcome, RequestPanel, Wait, conditions::Undecided,
 };

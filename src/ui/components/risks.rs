@@ -2,7 +2,7 @@
 
 use super::compare::use_compare;
 use crate::app::risks::{RiskPanel, RiskRow, ShowRisk};
-use crate::scene::{Risk, RiskAnswer};
+use crate::depiction::{Risk, RiskAnswer};
 use crate::text::page::compare;
 use crate::text::page::risks::{self as words, labels};
 use crate::ui::attributes::aria_bool;

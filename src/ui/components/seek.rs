@@ -1,7 +1,7 @@
 //! The slider over the whole run.
 
 use crate::app::TimeMsg;
-use crate::scene::Timeline;
+use crate::depiction::Timeline;
 use crate::text::page::{self, labels};
 use crate::time::SimTime;
 use crate::ui::link::use_link;

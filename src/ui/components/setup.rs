@@ -12,7 +12,7 @@ use super::quorum::{counts, is_w_or_r, named_levels};
 use super::system::{KnobList, reset_button};
 use crate::app::story::StoryMsg;
 use crate::app::{ClusterDraft, ClusterMsg, FileMsg, Msg, SetupPanel};
-use crate::scene::{CountRow, Knob, QuorumCount, QuorumPanel, ValueKind};
+use crate::depiction::{CountRow, Knob, QuorumCount, QuorumPanel, ValueKind};
 use crate::text::page::{self, controls, labels, setup as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser::{self, address_of};

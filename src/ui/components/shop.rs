@@ -3,7 +3,7 @@
 use super::choice::{Choice, SelectOption};
 use crate::app::{ShopMsg, ShopPanel};
 use crate::checked::narrow;
-use crate::scene::Traffic;
+use crate::depiction::Traffic;
 use crate::text::log;
 use crate::text::page::keys::number;
 use crate::text::page::shop::controls as words;

@@ -2,7 +2,7 @@
 
 use super::clock::pip_button;
 use crate::app::ViewMsg;
-use crate::scene::StaleReadPanel;
+use crate::depiction::StaleReadPanel;
 use crate::text::page::{self, labels};
 use crate::ui::link::AppLink;
 use yew::prelude::*;

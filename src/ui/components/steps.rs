@@ -14,7 +14,7 @@ use super::icons::{Icon, icon};
 use crate::app::change::ChangeLine;
 use crate::app::story::{StoryMsg, TextMsg};
 use crate::app::{FileMsg, Panel, SetupPanel, StepList, StepRow, TeachMsg};
-use crate::scene::Lock;
+use crate::depiction::Lock;
 use crate::text::page::{labels, setup, steps as words, story_text, teach};
 use crate::ui::browser;
 use crate::ui::link::use_link;

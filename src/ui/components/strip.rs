@@ -3,7 +3,7 @@
 
 use super::visit_bar::VisitBar;
 use crate::app::{VisitMsg, WatchedVisit};
-use crate::scene::{Fate, Figures, SecondBar, Strip, StripMark};
+use crate::depiction::{Fate, Figures, SecondBar, Strip, StripMark};
 use crate::text::page::shop::controls as words;
 use crate::ui::link::use_link;
 use std::rc::Rc;

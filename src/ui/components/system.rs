@@ -2,7 +2,7 @@
 
 use super::choice::choice_of;
 use crate::app::{ClusterMsg, Rule};
-use crate::scene::{Knob, KnobRow, SystemPanel};
+use crate::depiction::{Knob, KnobRow, SystemPanel};
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;

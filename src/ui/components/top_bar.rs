@@ -6,7 +6,7 @@ use super::more_menu::{MoreMenu, menu_item};
 use super::undo::Undo;
 use super::view_switch::{ViewSwitch, ViewSwitchProps};
 use crate::app::{ClusterMsg, EarlierRun, FileMsg, LessonMsg, Msg, Tab, TeachMsg};
-use crate::scene::BranchPanel;
+use crate::depiction::BranchPanel;
 use crate::text::page::{self, export, labels, lesson, link_code, teach, workbench};
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::screen::{Screen, ViewsPlace};

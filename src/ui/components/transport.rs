@@ -7,7 +7,7 @@ use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use super::seek::Seek;
 use crate::app::{LessonMsg, Playback, PlayheadState, Speed, TimeMsg, ViewMsg};
-use crate::scene::{BranchPanel, FlightRole, Timeline};
+use crate::depiction::{BranchPanel, FlightRole, Timeline};
 use crate::text::page::{self, labels, workbench};
 use crate::time::SimTime;
 use crate::ui::attributes::aria_bool;

@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::BranchMsg;
-use crate::scene::BranchPanel;
+use crate::depiction::BranchPanel;
 use crate::text::page;
 use crate::ui::link::use_link;
 use std::rc::Rc;

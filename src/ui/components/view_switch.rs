@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::{ShopPanel, ViewMsg};
-use crate::scene::StageView;
+use crate::depiction::StageView;
 use crate::text::page::shop::controls::OPEN_TIP;
 use crate::text::page::views::{self, Picture};
 use crate::ui::attributes::aria_bool;

@@ -6,7 +6,7 @@ pub(crate) use comparison::{COMPARISON_TITLE, ComparisonView};
 
 use super::icons::{Icon, icon};
 use crate::app::{TimeMsg, WhyMsg};
-use crate::scene::{Alternative, Cause, Prompt, WhyPanel};
+use crate::depiction::{Alternative, Cause, Prompt, WhyPanel};
 use crate::text::page::labels;
 use crate::text::why as words;
 use crate::ui::link::{AppLink, use_link};

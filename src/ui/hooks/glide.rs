@@ -1,6 +1,6 @@
 //! Lets a card glide from its last place to a new one, so that people can follow it.
 
-use crate::scene::{Area, Size, px};
+use crate::depiction::{Area, Size, px};
 use yew::prelude::*;
 
 #[derive(Clone, Default)]

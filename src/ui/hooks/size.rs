@@ -1,6 +1,6 @@
 //! Observes an element's size.
 
-use crate::scene::Size;
+use crate::depiction::Size;
 use crate::ui::browser;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};

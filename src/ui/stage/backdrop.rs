@@ -1,6 +1,6 @@
 //! Delays showing a view's shapes while its nodes move into place, so that nodes don't overlap text or look misaligned.
 
-use crate::scene::{NodeGlyph, Size};
+use crate::depiction::{NodeGlyph, Size};
 use std::rc::Rc;
 use yew::prelude::*;
 

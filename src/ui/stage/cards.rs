@@ -4,7 +4,7 @@ use super::cuts::group_class;
 use super::marks::marks;
 use super::pieces::Pieces;
 use super::press::{to_client, to_node};
-use crate::scene::{
+use crate::depiction::{
     Area, ClientGlyph, MemberStatus, NodeGlyph, Piece, Size, StagePieces, Subject, px,
 };
 use crate::ui::attributes::state_class;

@@ -1,7 +1,7 @@
 //! An explanation on the stage: numbers on the cards, and arrows for messages that didn't arrive.
 
 use crate::checked::narrow;
-use crate::scene::{Area, Cause, End, Point, Spotlight, Stage, StoryMessage, px};
+use crate::depiction::{Area, Cause, End, Point, Spotlight, Stage, StoryMessage, px};
 use crate::ui::attributes::{line, translate};
 use yew::prelude::*;
 

@@ -8,7 +8,7 @@ pub(super) use drag::DragLayer;
 
 use crate::app::change::{ChangeMsg, ChangePanel};
 use crate::app::sequence::SequenceMsg;
-use crate::scene::{Piece, Point, Sequence, Subject, polyline};
+use crate::depiction::{Piece, Point, Sequence, Subject, polyline};
 use crate::text::page::change as words;
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;

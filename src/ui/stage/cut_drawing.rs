@@ -1,7 +1,7 @@
 //! Creates a partition by dragging a line across the stage, as an alternative to the partition form.
 
 use crate::app::{ClusterMsg, MoveWord};
-use crate::scene::{self, Area, End, NodeGlyph, Point, px};
+use crate::depiction::{self, Area, End, NodeGlyph, Point, px};
 use crate::text::page;
 use crate::ui::attributes::{line, view_box};
 use crate::ui::browser;
@@ -34,7 +34,7 @@ pub(super) struct CutDrawing {
 
 /// Lets the user partition the cluster by dragging a line inside the element `room`.
 #[hook]
-pub(super) fn use_cut_drawing(room: &NodeRef, stage: &scene::Stage) -> CutDrawing {
+pub(super) fn use_cut_drawing(room: &NodeRef, stage: &depiction::Stage) -> CutDrawing {
     let link = use_link();
     let drawn = use_state_eq(|| None::<Drawn>);
     let is_drawing = drawn.is_some_and(|drawn| drawn.to.is_some());
@@ -97,7 +97,7 @@ fn distance(one: Point, other: Point) -> i32 {
 }
 
 /// Draws the partition line that the user is dragging, outlines the nodes on each side of it, and adds a caption.
-fn preview(stage: &scene::Stage, (from, to): (Point, Point), sides: &[Vec<End>; 2]) -> Html {
+fn preview(stage: &depiction::Stage, (from, to): (Point, Point), sides: &[Vec<End>; 2]) -> Html {
     let (x, y) = ((to.x - from.x) * BEYOND, (to.y - from.y) * BEYOND);
     let mut path = String::new();
     line(&mut path, Point { x: from.x - x, y: from.y - y }, Point { x: to.x + x, y: to.y + y });

@@ -1,7 +1,7 @@
 //! Draws partitions: each group's ground, arrows across one-way gaps, and the tag.
 
 use super::marks::marks;
-use crate::scene::{CutLine, GroupArea, PartitionTag};
+use crate::depiction::{CutLine, GroupArea, PartitionTag};
 use std::rc::Rc;
 use yew::prelude::*;
 

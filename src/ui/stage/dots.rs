@@ -3,7 +3,7 @@
 
 use super::moving::{Moving, use_moving};
 use crate::app::ViewMsg;
-use crate::scene::{FlightGlyph, FlightRole, FlightShape, Point};
+use crate::depiction::{FlightGlyph, FlightRole, FlightShape, Point};
 use crate::ui::attributes::{ROLES, dot, role_class};
 use crate::ui::browser;
 use crate::ui::link::use_link;

@@ -2,7 +2,7 @@
 //! elements would dominate the frame time.
 
 use super::flights::is_apart;
-use crate::scene::{FlightGlyph, Point};
+use crate::depiction::{FlightGlyph, Point};
 use crate::ui::attributes::translate;
 use web_sys::Element;
 

@@ -3,7 +3,7 @@
 use super::flight_positions::FlightPositions;
 use super::moving::use_moving;
 use crate::app::ViewMsg;
-use crate::scene::{
+use crate::depiction::{
     FlightGlyph, FlightLabel, FlightPath, FlightShape, FlightStatus, Point, RequestOutcome, px,
 };
 use crate::ui::attributes::{fate_class, role_class, translate, version_class};

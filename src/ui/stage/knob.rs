@@ -2,7 +2,7 @@
 
 use super::node_button::over;
 use crate::app::HistoryMsg;
-use crate::scene::{Handle, StageButton};
+use crate::depiction::{Handle, StageButton};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
 use web_sys::Element;

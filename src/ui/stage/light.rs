@@ -1,7 +1,7 @@
 //! Draws halos behind the cards highlighted by a lesson or the first minute. Other cards aren't dimmed.
 
 use super::press::{to_client, to_node};
-use crate::scene::{Area, ClientGlyph, NodeGlyph, Spotlight, px};
+use crate::depiction::{Area, ClientGlyph, NodeGlyph, Spotlight, px};
 use std::rc::Rc;
 use yew::prelude::*;
 

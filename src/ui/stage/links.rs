@@ -2,7 +2,7 @@
 
 use super::marks::marks;
 use super::press::TO_LINKS;
-use crate::scene::{LinkFate, LinkMark};
+use crate::depiction::{LinkFate, LinkMark};
 use std::rc::Rc;
 use yew::prelude::*;
 

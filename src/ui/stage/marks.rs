@@ -1,6 +1,6 @@
-//! Renders the scene's boxes, paths and labels as SVG.
+//! Renders the depiction's boxes, paths and labels as SVG.
 
-use crate::scene::{Label, Mark, px};
+use crate::depiction::{Label, Mark, px};
 use yew::prelude::*;
 
 /// Renders a card's or badge's marks, using each mark's role as its CSS class.

@@ -1,7 +1,7 @@
 //! The parts of the stage that move between two steps. Layers get them through a Yew context, so an animation frame
 //! re-renders nothing else.
 
-use crate::scene::{FlightGlyph, FlightPath, Point, Shape, Stage};
+use crate::depiction::{FlightGlyph, FlightPath, Point, Shape, Stage};
 use std::mem::take;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 //! While a lesson asks for nodes, the buttons select them instead.
 
 use crate::app::LessonMsg;
-use crate::scene::{Area, Invitation, NodeGlyph, px};
+use crate::depiction::{Area, Invitation, NodeGlyph, px};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::use_link;

@@ -1,6 +1,6 @@
 //! A fallback node list, shown when the nodes on the stage are too small to read or tap.
 
-use crate::scene::NodeGlyph;
+use crate::depiction::NodeGlyph;
 use crate::sort::Sorted;
 use crate::text::page::{self, labels};
 use crate::ui::components::choice::{Choice, SelectOption};

@@ -2,7 +2,7 @@
 //! after an action.
 
 use super::node_button::over;
-use crate::scene::{NodeGlyph, NodePanel};
+use crate::depiction::{NodeGlyph, NodePanel};
 use crate::text::page;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{NODE_ACTIONS, Target, common_actions, node_actions};

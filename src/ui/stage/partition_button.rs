@@ -1,7 +1,7 @@
 //! An invisible button over the partition tag. It opens the controls for healing the partition.
 
 use super::node_button::over;
-use crate::scene::PartitionTag;
+use crate::depiction::PartitionTag;
 use crate::text::page::labels;
 use crate::ui::shown::Shown;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 //! merge. Without motion, the picture is the same.
 
 use super::marks::marks;
-use crate::scene::{Area, Mark, Piece, Point, Size, Subject, px};
+use crate::depiction::{Area, Mark, Piece, Point, Size, Subject, px};
 use crate::ui::hooks::{Glide, use_glide};
 use std::rc::Rc;
 use yew::prelude::*;

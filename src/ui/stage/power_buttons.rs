@@ -2,7 +2,7 @@
 
 use super::node_button::over;
 use crate::app::{ClusterMsg, MoveWord};
-use crate::scene::{MemberStatus, NodeGlyph, NodeState, PowerButton};
+use crate::depiction::{MemberStatus, NodeGlyph, NodeState, PowerButton};
 use crate::text::page::pieces;
 use crate::ui::link::use_link;
 use std::rc::Rc;

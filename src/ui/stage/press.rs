@@ -2,7 +2,7 @@
 //! opens its panel. Keyboard users reach the same panels through the tabs and node buttons.
 
 use crate::app::ViewMsg;
-use crate::scene::{FIRST_SHOPPER, KeyDot, Point, TreePlace};
+use crate::depiction::{FIRST_SHOPPER, KeyDot, Point, TreePlace};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
 use crate::ui::shown::Shown;

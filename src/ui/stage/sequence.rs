@@ -2,7 +2,7 @@
 
 use super::node_button::over;
 use crate::app::sequence::SequenceMsg;
-use crate::scene::{Area, Sequence, Size, px};
+use crate::depiction::{Area, Sequence, Size, px};
 use crate::text::page::sequence as words;
 use crate::ui::hooks::{Glide, use_glide, use_rescale};
 use crate::ui::link::use_link;

@@ -6,7 +6,7 @@ use super::moving::MovingShapes;
 use super::node_button::over;
 use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
 use crate::app::{ClusterMsg, ExportMsg, FileMsg, HistoryMsg, LoadMsg, Msg, ViewMsg, WhyMsg};
-use crate::scene::{
+use crate::depiction::{
     Drawing, HistoryAction, Hue, Shape, Spot, SpotTarget, StageAction, StageButton, px,
 };
 use crate::ui::attributes::{aria_bool, color_class, version_class};

@@ -2,7 +2,7 @@
 //! kind share a path.
 
 use super::moving::{Moving, use_moving};
-use crate::scene::{FlightPath, FlightRole, FlightStatus};
+use crate::depiction::{FlightPath, FlightRole, FlightStatus};
 use crate::ui::attributes::{ROLES, role_class};
 use yew::prelude::*;
 

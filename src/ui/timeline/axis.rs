@@ -2,7 +2,7 @@
 
 use super::pointers::{Gesture, Pointers};
 use crate::app::{ViewMsg, WindowMove};
-use crate::scene::{IdleGap, Tick, px};
+use crate::depiction::{IdleGap, Tick, px};
 use crate::text::page::{self, timeline};
 use crate::ui::link::use_link;
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! Draws the playhead and shades the area beyond the live edge.
 
-use crate::scene::{Point, Size, px};
+use crate::depiction::{Point, Size, px};
 use crate::ui::attributes::line;
 use yew::prelude::*;
 

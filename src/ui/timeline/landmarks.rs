@@ -1,7 +1,7 @@
 //! Buttons above the lanes for jumping to notable events.
 
 use crate::app::TimeMsg;
-use crate::scene::{Landmark, LandmarkKind, px};
+use crate::depiction::{Landmark, LandmarkKind, px};
 use crate::text::page::{labels, timeline};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::{AppLink, use_link};

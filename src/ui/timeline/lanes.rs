@@ -1,7 +1,7 @@
 //! Draws the lanes and the messages between them. They re-render on new events, not on every frame.
 
 use crate::checked::narrow;
-use crate::scene::{FlightRole, IdleGap, Lane, NodeState, Point, Stroke, push_point, px};
+use crate::depiction::{FlightRole, IdleGap, Lane, NodeState, Point, Stroke, push_point, px};
 use crate::text::page::timeline::LaneLabels;
 use crate::ui::attributes::{ROLES, color_class, line, role_class};
 use std::rc::Rc;

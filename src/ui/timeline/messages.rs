@@ -3,7 +3,7 @@
 
 use super::overlay::LEGEND;
 use super::scrubber::open;
-use crate::scene::{Stroke, StrokePart, Timeline, px};
+use crate::depiction::{Stroke, StrokePart, Timeline, px};
 use crate::text::page::timeline;
 use crate::time::SimTime;
 use crate::ui::attributes::{aria_bool, line, role_class, view_box};

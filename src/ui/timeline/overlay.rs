@@ -1,7 +1,7 @@
 //! Draws highlights and an explanation's numbers over the lanes.
 
 use super::lanes::Strokes;
-use crate::scene::{StepMark, Stroke, StrokeLabel, Timeline, TimelineOverlay, px};
+use crate::depiction::{StepMark, Stroke, StrokeLabel, Timeline, TimelineOverlay, px};
 use crate::text::page::timeline;
 use crate::ui::attributes::{line, translate, view_box};
 use std::rc::Rc;

@@ -4,7 +4,7 @@
 use super::landmarks::mark;
 use super::pointers::{Gesture, Pointers};
 use crate::app::{TimeMsg, ViewMsg, WindowMove};
-use crate::scene::{self, Landmark, Point, Size, Timeline, px};
+use crate::depiction::{self, Landmark, Point, Size, Timeline, px};
 use crate::text::page::timeline;
 use crate::time::SimTime;
 use crate::ui::attributes::{line, view_box};
@@ -94,7 +94,7 @@ fn Handle(props: &HandleProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct CourseProps {
-    course: Rc<scene::Overview>,
+    course: Rc<depiction::Overview>,
     width: i32,
 }
 

@@ -4,7 +4,7 @@
 use super::messages::{Messages, Pointed};
 use super::pointers::{Gesture, Pointers};
 use crate::app::{TimeMsg, ViewMsg, WindowMove};
-use crate::scene::{Point, StrokePart, Timeline, px, stroke_at};
+use crate::depiction::{Point, StrokePart, Timeline, px, stroke_at};
 use crate::text::page::{self, labels};
 use crate::time::SimTime;
 use crate::ui::browser;

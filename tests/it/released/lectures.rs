@@ -68,9 +68,9 @@ fn an_own_run_opens_where_its_question_is() {
     let address = read("0.5.0/lecture/link.txt");
     let (_, link) = address.trim_end().split_once('#').expect("a fragment");
     for text in [link, &read("0.5.0/lecture/lecture.json")] {
-        let scene = opened(text).scene();
-        assert!(scene.stage.nodes.iter().any(|node| !node.holds.is_empty()), "Alice has put");
-        assert!(scene.now.as_us() <= 38_150, "Bob's get is still to come");
+        let depiction = opened(text).depiction();
+        assert!(depiction.stage.nodes.iter().any(|node| !node.holds.is_empty()), "Alice has put");
+        assert!(depiction.now.as_us() <= 38_150, "Bob's get is still to come");
     }
 }
 

@@ -3,9 +3,9 @@
 use super::fixtures::{entries_of, path};
 use super::held::hold;
 use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Request, TimeMsg, Tone, update};
+use crate::depiction::{AnswerForm, LessonCard, LessonPart};
 use crate::link::{self, Opens, PageLink};
 use crate::scenario;
-use crate::scene::{AnswerForm, LessonCard, LessonPart};
 use percent_encoding::percent_decode_str;
 use serde_json::{Value, json};
 use std::rc::Rc;

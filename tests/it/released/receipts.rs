@@ -4,8 +4,8 @@ use super::fixtures::entries;
 use super::held::hold;
 use super::links::{card, open};
 use crate::app::Model;
+use crate::depiction::LessonPart;
 use crate::effort;
-use crate::scene::LessonPart;
 use serde_json::{Value, json};
 
 /// Opens a receipt and returns its summary.

@@ -5,7 +5,7 @@ use super::held::hold;
 use super::links::{open, shown};
 use crate::app::shortcuts::SHORTCUTS;
 use crate::app::{BranchMsg, FileMsg, KeyChoice, LessonMsg, Model, Theme, update};
-use crate::scene::{LessonList, LessonProgress};
+use crate::depiction::{LessonList, LessonProgress};
 use serde_json::{Value, json};
 
 /// Undoes every action and returns the count.

@@ -2,9 +2,11 @@
 
 use super::{ShownRun, assert_clock, shows};
 use crate::check::judge;
+use crate::depiction::{
+    ClockEntry, Order, VersionClock, VersionGlyph, VersionLetter, VersionsPanel,
+};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{ClockEntry, Order, VersionClock, VersionGlyph, VersionLetter, VersionsPanel};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -70,7 +72,7 @@ impl ShownRun<'_> {
     /// Checks that siblings have different letters, and that each version keeps the letter that it had in the previous
     /// step.
     pub(super) fn check_letters(&self, before: &mut BTreeMap<u32, VersionLetter>) {
-        let versions = self.scene.versions.versions.iter();
+        let versions = self.depiction.versions.versions.iter();
         let now: BTreeMap<_, _> = versions.filter_map(|one| Some((one.id, one.letter?))).collect();
         assert_eq!(now.values().collect::<BTreeSet<_>>().len(), now.len(), "{}", self.what);
         for (id, letter) in &now {

@@ -150,8 +150,8 @@ fn facts_hold_when_clocks_drift() {
     seeds(count).for_each(|seed| tally.check_seed(swarm::DRIFT_SEEDS.start + seed, |_| ()));
     // This run coordinates a put twice.
     tally.check_seed(swarm::DRIFT_SEEDS.start + 16, |_| ());
-    let scene = scenario::parse(include_str!("../../../runs/drift.json")).unwrap();
-    tally.check("the scene", &scenario::play(&scene).history, |_| ());
+    let depiction = scenario::parse(include_str!("../../../runs/drift.json")).unwrap();
+    tally.check("the scene", &scenario::play(&depiction).history, |_| ());
     assert!(tally.wrong.is_empty(), "{:#?}", tally.wrong);
     assert!(tally.met.contains_key("fact/drifted"));
 }

@@ -2,9 +2,9 @@
 
 use super::{Claims, check_explanation, has_answered, has_stored, holds};
 use crate::check::why::{Answer, Inquiry, Question};
+use crate::depiction::{Depiction, Headline, Importance};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::projection::{SceneCache, Selection, View, whole_log};
-use crate::scene::{Headline, Importance, Scene};
+use crate::projection::{DepictionCache, Selection, View, whole_log};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::world::{Health, World};
@@ -16,7 +16,7 @@ pub(super) const KINDS: [&str; 6] =
 /// Checks every headline of a run. Also requests an explanation for the first headline of each kind, except for headlines
 /// about a reply.
 pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
-    let (mut history, mut cache) = (run.aside(), SceneCache::default());
+    let (mut history, mut cache) = (run.aside(), DepictionCache::default());
     let key = run.world().names().keys().next().map(|(name, _)| name.clone()).unwrap_or_default();
     let client_keys = vec![key.clone(); run.world().clients().len()];
     let selection = Selection { key, client_keys, ..Selection::default() };
@@ -29,8 +29,10 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
         }
         history.seek_event(line.event);
         let now = history.world().now();
-        let scene = cache.scene(&View { history: &history, time: now, selection: &selection });
-        let Some(headline) = scene.headline.clone().filter(|it| last.as_ref() != Some(it)) else {
+        let depiction =
+            cache.depiction(&View { history: &history, time: now, selection: &selection });
+        let Some(headline) = depiction.headline.clone().filter(|it| last.as_ref() != Some(it))
+        else {
             continue;
         };
         let place = format!("{name}, event {}", line.event);
@@ -38,7 +40,7 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
         let moment = ShownHeadline {
             history: &history,
             ledger: &ledger,
-            scene: &scene,
+            depiction: &depiction,
             headline: &headline,
         };
         for (kind, is_true) in headline.text.split(". ").filter_map(|it| moment.judge(it)) {
@@ -64,7 +66,7 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
 struct ShownHeadline<'a> {
     history: &'a History,
     ledger: &'a Ledger,
-    scene: &'a Scene,
+    depiction: &'a Depiction,
     headline: &'a Headline,
 }
 
@@ -136,7 +138,7 @@ impl ShownHeadline<'_> {
     /// Returns true if all `nodes` answered the stale `read`, and none of them had the missed write when the read began.
     /// Returns `None` unless the page shows `read` as stale.
     fn had_missed(&self, nodes: &[NodeId], read: OpId) -> Option<bool> {
-        let request = self.scene.request.as_ref().filter(|request| request.op == read.0)?;
+        let request = self.depiction.request.as_ref().filter(|request| request.op == read.0)?;
         let missed = OpId(request.stale.as_ref()?.missed);
         let then = self.history.world_with_events(self.ledger.get(read)?.invoked_event);
         Some(nodes.iter().all(|node| {

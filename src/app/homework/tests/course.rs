@@ -2,7 +2,7 @@
 
 use super::{Browser, HomeworkMsg, Task};
 use crate::app::{LessonMsg, StepsMsg, Tab};
-use crate::scene::LessonPart;
+use crate::depiction::LessonPart;
 
 impl Browser {
     /// Picks a step (1-based) from the progress bar, and returns the step that is then open.

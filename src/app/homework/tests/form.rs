@@ -4,7 +4,7 @@ use super::{Browser, HomeworkMsg, HomeworkView};
 use crate::app::homework::HomeworkForm;
 use crate::app::teach::open_named;
 use crate::app::{FileMsg, TeachMsg};
-use crate::scene::PracticeKind;
+use crate::depiction::PracticeKind;
 
 fn story(title: &str, nodes: u8) -> String {
     format!("Title: {title}\n{nodes} nodes, N = {nodes}\nAsk: Smallest?\nAnswer: the smallest R\n")

@@ -2,7 +2,7 @@
 
 use super::{Browser, HomeworkMsg, HomeworkView, OWN, Submission, Task, marks, own_lesson, read};
 use crate::app::{FileMsg, LessonMsg, StepsMsg};
-use crate::scene::LessonPart;
+use crate::depiction::LessonPart;
 use crate::text::page::homework::hand_in_file;
 
 impl Browser {

@@ -6,8 +6,8 @@ use crate::app::story::{LineEdit, RowEdit, StoryMsg, TextMsg};
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, SpeakerNotes, Tab, TeachMsg, TimeMsg,
 };
+use crate::depiction::StageView;
 use crate::link;
-use crate::scene::StageView;
 use crate::sim::story::Direction;
 
 const STORY: &str = "3 nodes, N = 3, W = 2, R = 2, strict
@@ -180,7 +180,7 @@ fn every_stop_is_one_link_away_and_hides_what_follows() {
     assert_eq!(SpeakerNotes::of(&hall.model).unwrap().note.as_deref(), Some("SECRET note"));
     let list = hall.model.run().outline().step_list();
     assert!(list.lines.is_empty() && list.rows[2..].iter().all(|it| it.result.is_none()));
-    assert!(!format!("{:?}", hall.model.scene().stage).contains("\"new\""));
+    assert!(!format!("{:?}", hall.model.depiction().stage).contains("\"new\""));
     assert!(!hall.text().contains("SECRET") && !hall.text().contains("The end"));
 }
 

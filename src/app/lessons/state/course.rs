@@ -4,8 +4,8 @@ use super::Lessons;
 use super::open::OpenLesson;
 use crate::app::lessons::catalog::Listed;
 use crate::checked::saturate;
+use crate::depiction::LessonProgress;
 use crate::lesson::Act;
-use crate::scene::LessonProgress;
 use crate::text::page::lesson as words;
 use std::rc::Rc;
 

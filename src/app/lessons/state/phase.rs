@@ -1,9 +1,9 @@
 //! The kind of lesson part that is open, and the state specific to that kind.
 
 use super::board::Board;
+use crate::depiction::LessonReview;
 use crate::homework::answer::AnswerDraft;
 use crate::lesson::{Answer, Prediction};
-use crate::scene::LessonReview;
 use crate::sim::world::World;
 
 #[derive(Debug)]

@@ -1,7 +1,7 @@
 //! The tally of practice questions.
 
+use crate::depiction::{PracticeCard, PracticeKind};
 use crate::homework::practice::Exercise;
-use crate::scene::{PracticeCard, PracticeKind};
 use std::collections::BTreeMap;
 
 /// The learner's progress in practice questions since the page was loaded. It's never stored.

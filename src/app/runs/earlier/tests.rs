@@ -1,7 +1,7 @@
 use super::{EarlierRuns, RUNS_MAX};
 use crate::app::story::StoryMsg;
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
-use crate::scene::StageView;
+use crate::depiction::StageView;
 use std::collections::BTreeSet;
 
 /// The browser's storage, which all tabs share.

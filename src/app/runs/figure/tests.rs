@@ -1,7 +1,7 @@
 use super::opens_figure;
 use crate::app::{ClientMsg, FileMsg, Model, Msg, Request, TimeMsg, ViewMsg, update};
+use crate::depiction::StageView;
 use crate::link;
-use crate::scene::StageView;
 
 fn opened(link: &str) -> Model {
     let mut model = Model::new();

@@ -2,10 +2,10 @@
 
 use super::{Editor, first_cart};
 use crate::app::Draft;
+use crate::depiction::ValueKind;
+use crate::depiction::conditions::seat_number;
 use crate::dynamo::ids::ClientId;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
-use crate::scene::ValueKind;
-use crate::scene::conditions::seat_number;
 use crate::sim::history::{History, TakenBack};
 use crate::sim::ledger::Ledger;
 use crate::sim::story::cart_of;

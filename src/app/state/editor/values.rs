@@ -1,9 +1,9 @@
 //! What each client's next put offers: the next number, or a cart that differs from the earlier ones.
 
 use super::{Editor, first_cart};
+use crate::depiction::{ValueKind, written_in};
 use crate::dynamo::value::{Value, seat_number};
 use crate::projection::Selection;
-use crate::scene::{ValueKind, written_in};
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::world::World;

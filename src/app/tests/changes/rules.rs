@@ -10,12 +10,12 @@ use crate::app::{
     update,
 };
 use crate::check::why::Question;
+use crate::depiction::{CardTone, End, Mark, Size, Stage, StageNeeds, StageView};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::export::svg;
 use crate::scenario;
-use crate::scene::{CardTone, End, Mark, Size, Stage, StageNeeds, StageView};
 use crate::sim::ledger::Ledger;
 use crate::text::page::carts::in_whole_ms;
 use crate::text::page::ring::Errand;
@@ -82,7 +82,7 @@ fn putting([one, other]: [&str; 2], cluster: &str, first: &str) -> Model {
 }
 
 fn question(model: &Model) -> Option<Question> {
-    model.scene().headline.as_ref()?.question
+    model.depiction().headline.as_ref()?.question
 }
 
 fn assert_reopens(model: &Model) {
@@ -103,7 +103,7 @@ fn a_replay_under_last_write_wins_shows_the_loser_and_can_be_undone() {
         for (change, loss, loser) in cases {
             choose(&mut model, change);
             assert_eq!(question(&model), Some(loss), "{before}");
-            assert_eq!(model.scene().stage.clients[usize::from(loser)].tone, CardTone::Bad);
+            assert_eq!(model.depiction().stage.clients[usize::from(loser)].tone, CardTone::Bad);
             assert!(ChangeLine::of(model.run()).is_some());
             assert!(!has_clocks(&model));
             assert_reopens(&model);
@@ -121,7 +121,7 @@ fn conflicting_copies_show_their_timestamps() {
     choose(&mut model, Rule::FastAlice);
     for view in [StageView::Ring, StageView::Quorum, StageView::Sequence] {
         update(&mut model, ViewMsg::ShowView(view));
-        let picture = svg(&model.scene());
+        let picture = svg(&model.depiction());
         for write in Ledger::of(model.history().trace()).iter() {
             let stamp = crate::text::page::time_stamp(in_whole_ms(
                 write.written.as_ref().unwrap().timestamp_us,
@@ -206,7 +206,7 @@ fn a_new_client_keeps_the_events_the_drafts_and_undo() {
         assert_eq!(request(&mut model, 2, ClientMsg::Get), Outcome::Ok);
         assert_reopens(&model);
         update(&mut model, TimeMsg::JumpToStart);
-        assert_eq!(model.scene().stage.clients.len(), 3);
+        assert_eq!(model.depiction().stage.clients.len(), 3);
     }
 }
 
@@ -241,7 +241,7 @@ fn presented(model: &mut Model) -> Stage {
     let needs = StageNeeds { controls: false, least_letters: 189 };
     update(model, ViewMsg::Enlarge(true));
     update(model, ViewMsg::FitStage(Size { width: 12_800, height: 5_560 }, needs));
-    model.scene().stage.clone()
+    model.depiction().stage.clone()
 }
 
 fn says(marks: &[Mark], text: &str) -> bool {

@@ -2,9 +2,9 @@
 
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, ShopMsg, TimeMsg, update};
 use crate::checked::narrow;
+use crate::depiction::{Places, StageView};
 use crate::dynamo::policy::{Knob, KnobValue, PRESETS, QuorumCount};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{Places, StageView};
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::random::Stream;
 use crate::sim::traffic::Traffic;

@@ -5,11 +5,11 @@ use super::Claims;
 use crate::app::examples::LECTURE;
 use crate::app::lectures::state::{DemoState, Slot};
 use crate::app::{ClusterMsg, Model, TimeMsg, update};
+use crate::depiction::{NodeStatus, StageView};
 use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
 use crate::link::{Opens, PageLink};
 use crate::scenario;
-use crate::scene::{NodeStatus, StageView};
 use crate::sim::ledger::Ledger;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::story::Blocker;
@@ -156,7 +156,9 @@ fn a_stepper_pressed_twice_makes_one_change() {
 #[test]
 fn a_copy_that_came_after_a_reply_is_not_shown_as_that_reply() {
     let status = |changes: &[ClusterMsg]| {
-        varied(demo_named("partition"), 0, changes, |_| ()).scene().stage.nodes[1].status.clone()
+        varied(demo_named("partition"), 0, changes, |_| ()).depiction().stage.nodes[1]
+            .status
+            .clone()
     };
     assert_eq!(status(&[]), Some(NodeStatus::Answered("Alice".into())));
     assert_eq!(status(&[ClusterMsg::SetSloppy(false)]), Some(NodeStatus::UpdatedSince));

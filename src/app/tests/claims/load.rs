@@ -4,9 +4,9 @@ use super::{Claim, Claims, actions, labels, numbers};
 use crate::app::tests::load::{pass, visits};
 use crate::app::{ClusterMsg, FileMsg, LoadMsg, Model, Msg, ViewMsg, update};
 use crate::checked::narrow;
+use crate::depiction::StageView;
 use crate::dynamo::policy::PRESETS;
 use crate::projection::load::load;
-use crate::scene::StageView;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::random::{Stream, StreamPurpose};
@@ -88,13 +88,14 @@ impl Claims {
     }
 
     fn load(&mut self, model: &Model) {
-        let (scene, run, seconds) = (model.scene(), model.history(), load(model.history()).seconds);
+        let (depiction, run, seconds) =
+            (model.depiction(), model.history(), load(model.history()).seconds);
         let (real, world) = (busy(run, &seconds, Some), run.world());
-        let described = &*scene.stage.drawing.description;
+        let described = &*depiction.stage.drawing.description;
         let shown = described.split(". ").map(|sentence| numbers(sentence)[0]);
         let is_true = shown.zip(&real).all(|(shown, real)| shown.abs_diff(*real) <= 1);
         self.check(Claim::BarsShowBusyTime, is_true, &format!("{described} {real:?}"));
-        if labels(&scene).iter().any(|it| it.contains("applies every write")) {
+        if labels(&depiction).iter().any(|it| it.contains("applies every write")) {
             let copies = usize::from(world.cluster().policy.quorum.n);
             self.check(
                 Claim::EveryNodeTakesEveryWrite,
@@ -102,7 +103,7 @@ impl Claims {
                 described,
             );
         }
-        let Some(headline) = &scene.headline else { return };
+        let Some(headline) = &depiction.headline else { return };
         let said = split(&headline.text).0;
         let is_named = |name: &str| said.split([' ', ',', '.']).any(|word| word == name);
         let named: Vec<usize> =

@@ -4,9 +4,9 @@ use super::forks::Fork;
 use super::{ACTIONS, Claim, Claims, actions};
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, UpdateMsg, ViewMsg, update};
 use crate::checked::narrow;
+use crate::depiction::StageView;
 use crate::dynamo::crdt::DataType;
 use crate::dynamo::value::Value;
-use crate::scene::StageView;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::text::page::merging::{ITEMS, number};
 
@@ -29,8 +29,8 @@ fn next(data_type: DataType, dice: &mut Stream) -> Vec<Msg> {
 impl Claims {
     /// Checks that the merged value in the picture is what every replica holds after healing and repair.
     fn merged(&mut self, model: &Model) {
-        let scene = model.scene();
-        let said = &*scene.stage.drawing.description;
+        let depiction = model.depiction();
+        let said = &*depiction.stage.drawing.description;
         let mut copies = said.split(". ").filter_map(|it| it.split_once(": "));
         let result = copies.clone().find(|it| it.0.contains("merge")).or_else(|| copies.next());
         let Some((_, shown)) = result else { return };

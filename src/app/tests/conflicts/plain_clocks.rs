@@ -4,11 +4,11 @@ use crate::app::tests::changes::opened;
 use crate::app::tests::run_forks;
 use crate::app::{TimeMsg, WhyMsg, update};
 use crate::check::why::Question;
+use crate::depiction::{CardTone, StageView};
 use crate::dynamo::ids::OpId;
 use crate::export::{Element, slide};
 use crate::projection::{Selection, View};
 use crate::scenario;
-use crate::scene::{CardTone, StageView};
 use serde_json::{Value, json};
 
 fn put(client: &str, item: &str) -> Value {
@@ -56,7 +56,7 @@ fn the_headline_and_why_name_a_write_that_a_higher_number_replaced() {
         let file = file("clock-per-version", &steps);
         let mut model = opened(file.clone());
         update(&mut model, TimeMsg::JumpToEnd);
-        let headline = model.scene().headline.clone().expect("a headline");
+        let headline = model.depiction().headline.clone().expect("a headline");
         assert!(matches!(headline.tone, CardTone::Bad | CardTone::Warning), "{file}");
         assert_eq!(headline.question, Some(question), "{file}");
         let has_data = |text: &str| ["Oslo:1", "Oslo:2", "ots"].iter().all(|it| text.contains(it));
@@ -87,9 +87,9 @@ fn siblings_under_one_clock_all_show_that_clock() {
     let file = file("vector-clock", &[put("Ann", "tea"), wait(), put("Ben", "jam"), wait()]);
     let mut model = opened(file.clone());
     update(&mut model, TimeMsg::JumpToEnd);
-    let scene = model.scene();
+    let depiction = model.depiction();
     let clocks =
-        scene.stage.nodes.iter().flat_map(|node| &node.holds).map(|it| it.clock.as_deref());
+        depiction.stage.nodes.iter().flat_map(|node| &node.holds).map(|it| it.clock.as_deref());
     assert_eq!(Vec::from_iter(clocks), [Some("Oslo:2"); 6]);
     let graph = texts(&file, StageView::Versions);
     for item in ["tea", "jam"] {

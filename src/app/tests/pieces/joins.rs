@@ -2,8 +2,8 @@
 
 use super::runs::Dice;
 use super::{KEY, play, selection, shape, stage_of};
-use crate::projection::{SceneCache, Selection};
-use crate::scene::{Area, Size, Stage, StageNeeds};
+use crate::depiction::{Area, Size, Stage, StageNeeds};
+use crate::projection::{DepictionCache, Selection};
 use crate::sim::history::Cursor;
 use serde_json::{Value, json};
 
@@ -52,7 +52,7 @@ fn a_join_moves_only_the_discs_that_are_in_its_way() {
         // The short run is a live one, which doesn't know yet how the joins end.
         for after in ["1ms", "500ms"] {
             let (mut history, mut cache) =
-                (play(&file(seed, &cluster, after)), SceneCache::default());
+                (play(&file(seed, &cluster, after)), DepictionCache::default());
             let edge = history.edge().0;
             for step in (from..edge).step_by(if from == 0 { 1 } else { 8 }).chain([edge]) {
                 history.seek(Cursor(step));
@@ -84,7 +84,8 @@ fn a_joining_disc_stands_at_its_token_from_the_start() {
         let cluster =
             json!({"nodes": 4, "ring": {"from": 0, "to": 359}, "tokens": Value::from_iter(named)});
         let history = play(&file(seed, &cluster, "1ms"));
-        let discs = discs(&stage_of(&mut SceneCache::default(), &history, &selection(&mut dice)));
+        let discs =
+            discs(&stage_of(&mut DepictionCache::default(), &history, &selection(&mut dice)));
         let diameter = distance(discs[0], discs[2]);
         for (joiner, other) in [(4, 0), (4, 1), (5, 0), (5, 1)] {
             let angle = (tokens[joiner].abs_diff(tokens[other]) as f64).to_radians();
@@ -111,7 +112,7 @@ fn joins_in_the_workbench_leave_every_node_its_power_button() {
             needs: StageNeeds { controls: true, least_letters },
             ..Selection::default()
         };
-        let stage = stage_of(&mut SceneCache::default(), &history, &selection);
+        let stage = stage_of(&mut DepictionCache::default(), &history, &selection);
         assert_eq!(stage.pieces.power_buttons.len(), 8, "{width} x {height}");
     }
 }

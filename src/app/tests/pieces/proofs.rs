@@ -4,8 +4,8 @@ use super::{KEY, play, shape, stage_of};
 use crate::app::tests::course::open;
 use crate::app::tests::focus::{labels, played};
 use crate::app::{ClientMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::projection::{SceneCache, Selection};
-use crate::scene::{Area, End, Mark, Point, Role, Size, Stage, Subject};
+use crate::depiction::{Area, End, Mark, Point, Role, Size, Stage, Subject};
+use crate::projection::{DepictionCache, Selection};
 use crate::text::page::ring::{self, Errand};
 use crate::text::page::version_view::{self as words, Fate, VersionRelation};
 use crate::text::page::{pieces, quorum};
@@ -26,7 +26,7 @@ fn says<'a>(marks: impl IntoIterator<Item = &'a Mark>, text: &str) -> bool {
 }
 
 fn shows(model: &Model, text: &str) -> bool {
-    says(model.scene().stage.drawing.marks(), text)
+    says(model.depiction().stage.drawing.marks(), text)
 }
 
 /// Returns the numbers among the stage's labels, which are the counters of the clock table, row by row.
@@ -45,7 +45,11 @@ fn a_step_about_two_clocks_lines_their_counters_up() {
         for size in [PHONE, SMALL, LAPTOP] {
             let model = played(at(name, step, size));
             assert_eq!(counters(&model), expected, "{name} {step} on {size:?}");
-            assert_eq!(shape::faults(&model.scene().stage), [""; 0], "{name} {step} on {size:?}");
+            assert_eq!(
+                shape::faults(&model.depiction().stage),
+                [""; 0],
+                "{name} {step} on {size:?}"
+            );
         }
     }
 }
@@ -53,7 +57,7 @@ fn a_step_about_two_clocks_lines_their_counters_up() {
 #[test]
 fn only_the_answer_says_sibling_or_who_is_ahead() {
     let tells = |model: &Model| {
-        let drawing = &model.scene().stage.drawing;
+        let drawing = &model.depiction().stage.drawing;
         let mut marks = drawing.marks();
         [
             drawing.description.contains(words::fate(Fate::Sibling)),
@@ -109,7 +113,7 @@ fn the_ring_shows_the_hash_and_the_one_copy_that_moved() {
         let model = played(at("ring", 4, size));
         assert!(shows(&model, &ring::hashed("cart", "10")[0]), "{size:?}");
         for (node, errand) in [(0, Errand::Stay), (4, Errand::Stay), (2, Errand::Transfer)] {
-            assert!(says(&model.scene().stage.nodes[node].marks, &pieces::errand(errand)[1]));
+            assert!(says(&model.depiction().stage.nodes[node].marks, &pieces::errand(errand)[1]));
         }
     }
 }
@@ -149,7 +153,7 @@ fn still(script: &[Value], stage: Size) -> Stage {
     let file =
         json!({"version": 1, "cluster": cluster, "clients": ["Alice", "Bob"], "script": script});
     let selection = Selection { key: KEY.into(), stage, ..Selection::default() };
-    stage_of(&mut SceneCache::default(), &play(&file), &selection)
+    stage_of(&mut DepictionCache::default(), &play(&file), &selection)
 }
 
 fn put(client: &str, item: &str) -> Value {
@@ -183,13 +187,13 @@ fn stand_ins_on_a_phone_leave_the_clocks_to_the_replica() {
 
 #[test]
 fn the_shared_node_says_why_the_quorums_overlap() {
-    let stage = played(at("quorum", 6, PHONE)).scene().stage.clone();
+    let stage = played(at("quorum", 6, PHONE)).depiction().stage.clone();
     assert_eq!([0, 1, 2].map(|it| says(&stage.nodes[it].marks, "2 + 2 > 3")), [false, true, false]);
 }
 
 #[test]
 fn before_quorums_are_taught_the_ring_draws_each_copy() {
-    let stage = played(at("any-node", 2, PHONE)).scene().stage.clone();
+    let stage = played(at("any-node", 2, PHONE)).depiction().stage.clone();
     let ends = Vec::from_iter(stage.pieces.arrows.iter().filter_map(|it| match it.subject {
         Subject::Arrow { from, to, .. } => Some((from, to)),
         _ => None,

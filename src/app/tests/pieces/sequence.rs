@@ -6,12 +6,12 @@ mod told;
 
 use super::runs::{self, Dice};
 use super::{KEY, play, put, selection, shape, stage_of};
+use crate::depiction::{End, Mark, NodeState, Sequence, Size, Stage, StageView};
 use crate::dynamo::ids::{Endpoint, KeyId};
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::effort;
-use crate::projection::{SceneCache, Selection};
-use crate::scene::{End, Mark, NodeState, Sequence, Size, Stage, StageView};
+use crate::projection::{DepictionCache, Selection};
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::trace::{TraceEvent, TraceKind, find};
@@ -190,12 +190,14 @@ fn faults_on_the_way(
     usual: &Selection,
     last: &Sequence,
 ) -> Vec<&'static str> {
-    let (mut cache, mut found) = (SceneCache::default(), Vec::new());
+    let (mut cache, mut found) = (DepictionCache::default(), Vec::new());
     for step in (0..=history.edge().0).rev().step_by(1 + history.edge().0 as usize / 8) {
         history.seek(Cursor(step));
         let stage = stage_of(&mut cache, history, usual);
         found.extend(shape::faults(&stage));
-        if stage.drawing != stage_of(&mut SceneCache::default(), &history.aside(), usual).drawing {
+        if stage.drawing
+            != stage_of(&mut DepictionCache::default(), &history.aside(), usual).drawing
+        {
             found.push("the picture depends on what comes later");
         }
         if !last
@@ -219,7 +221,7 @@ fn the_diagram_agrees_with_random_runs() {
             file["cluster"] = json!({"preset": preset, "nodes": file["cluster"]["nodes"]});
         }
         let mut history = if seed % 3 == 2 { by_hand(&mut dice, &file) } else { play(&file) };
-        let stage = stage_of(&mut SceneCache::default(), &history, &whole(KEY));
+        let stage = stage_of(&mut DepictionCache::default(), &history, &whole(KEY));
         let sequence = stage.sequence.as_ref().unwrap();
         let mut found = [faults(&history, sequence, KEY), shape::faults(&stage)].concat();
         found.extend((!bands_are_labelled(&stage, sequence)).then_some("a band lacks its label"));
@@ -247,7 +249,7 @@ fn the_diagram_agrees_with_every_scenario() {
         let Some((key, _)) = world.names().keys().next().filter(|_| world.shop().is_none()) else {
             continue;
         };
-        let stage = stage_of(&mut SceneCache::default(), &history, &whole(key));
+        let stage = stage_of(&mut DepictionCache::default(), &history, &whole(key));
         let found =
             [faults(&history, stage.sequence.as_ref().unwrap(), key), shape::faults(&stage)]
                 .concat();
@@ -261,7 +263,7 @@ fn a_wrong_band_and_a_missing_arrow_are_found() {
     let wait = json!({"advance": "400ms"});
     let (history, _) =
         super::six_nodes(json!([put("B", &["milk"]), wait, put("B", &["milk", "eggs"]), wait]));
-    let right = stage_of(&mut SceneCache::default(), &history, &whole(KEY)).sequence.unwrap();
+    let right = stage_of(&mut DepictionCache::default(), &history, &whole(KEY)).sequence.unwrap();
     assert_eq!(faults(&history, &right, KEY), [""; 0]);
 
     let mut wrong = Sequence::clone(&right);
@@ -282,7 +284,8 @@ fn a_hint_ends_with_its_handoff_even_if_a_repair_came_first() {
     let script = json!([{"crash": ["C"]}, put("A", &["milk"]), wait, cut, {"restart": ["C"]}, get, wait, {"heal": true}, {"advance": "20s"}]);
     let history =
         play(&json!({"version": 1, "cluster": cluster, "clients": ["Alice"], "script": script}));
-    let sequence = stage_of(&mut SceneCache::default(), &history, &whole(KEY)).sequence.unwrap();
+    let sequence =
+        stage_of(&mut DepictionCache::default(), &history, &whole(KEY)).sequence.unwrap();
     let last = sequence.arrows.iter().rev().take(2).map(|it| (it.from, it.is_faint));
     assert_eq!(Vec::from_iter(last), [(End::Node(2), false), (End::Node(3), false)]);
 }

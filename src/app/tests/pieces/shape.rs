@@ -1,6 +1,6 @@
 //! Checks that the marks can be read, and that messages keep to their lanes.
 
-use crate::scene::{Area, Label, Mark, Point, Stage, StageView, Subject};
+use crate::depiction::{Area, Label, Mark, Point, Stage, StageView, Subject};
 
 pub fn faults(stage: &Stage) -> Vec<&'static str> {
     let all_pieces = &stage.pieces;

@@ -1,11 +1,11 @@
 //! Checks short stories for what a label names, and for where an arrow or a line runs.
 
 use super::{KEY, play, put, six_nodes, stage_of};
-use crate::projection::{SceneCache, Selection, View};
-use crate::scene::{
+use crate::depiction::{
     CoordinationPanel, End, Label, Mark, Point, ReplicaAnswer, Role, Size, Stage, StageNeeds,
     StageView, Subject,
 };
+use crate::projection::{DepictionCache, Selection, View};
 use crate::sim::history::{Cursor, History};
 use crate::text::page::sequence::{self as words, Incident};
 use crate::text::page::{self, controls::not_asked};
@@ -22,7 +22,7 @@ fn stage(history: &History, view: StageView, (width, height): (i32, i32)) -> Sta
     let stage = Size { width: 10 * width, height: 10 * height };
     let needs = StageNeeds { controls: width >= 700, least_letters: 0 };
     let selection = Selection { key: KEY.into(), view, stage, needs, ..Selection::default() };
-    stage_of(&mut SceneCache::default(), history, &selection)
+    stage_of(&mut DepictionCache::default(), history, &selection)
 }
 
 fn labels<'a>(marks: impl IntoIterator<Item = &'a Mark>) -> Vec<&'a Label> {
@@ -35,8 +35,8 @@ fn labels<'a>(marks: impl IntoIterator<Item = &'a Mark>) -> Vec<&'a Label> {
 fn coordination(history: &History) -> CoordinationPanel {
     let selection = Selection { key: KEY.into(), ..Selection::default() };
     let view = View { history, time: history.world().now(), selection: &selection };
-    let scene = SceneCache::default().scene(&view);
-    scene.request.as_ref().unwrap().coordinations.last().unwrap().clone()
+    let depiction = DepictionCache::default().depiction(&view);
+    depiction.request.as_ref().unwrap().coordinations.last().unwrap().clone()
 }
 
 fn wait() -> Value {
@@ -167,7 +167,7 @@ fn a_card_counts_its_requests_and_shows_no_slots_of_another() {
             let stage = stage(&history, StageView::Ring, SIZES[4]);
             let texts = labels(&stage.clients[0].marks);
             let waiting = page::client_result(
-                &page::ClientResult::Waiting(crate::scene::RequestKind::Get),
+                &page::ClientResult::Waiting(crate::depiction::RequestKind::Get),
                 "C",
             );
             let mut counted = page::pieces::with_other_requests(waiting.clone(), 1);
@@ -188,7 +188,7 @@ fn a_remarks_line_starts_after_the_result_before_it() {
         json!([put("A", &["milk"]), wait(), set]),
     );
     let stage = stage(&history, StageView::Sequence, (390, 411));
-    let saved = words::result(crate::scene::QuorumResult::Saved);
+    let saved = words::result(crate::depiction::QuorumResult::Saved);
     let result =
         labels(stage.drawing.marks()).into_iter().find(|it| *it.text == *saved).unwrap().area;
     assert!(stage.sequence.as_ref().unwrap().columns.last().unwrap().1 > result.right());

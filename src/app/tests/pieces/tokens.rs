@@ -3,8 +3,8 @@
 use super::runs::Dice;
 use super::wide::{LAPTOP, PRESENTER, on};
 use super::{KEY, play, put, selection, shape, stage_of};
-use crate::projection::{SceneCache, Selection};
-use crate::scene::{Area, Hue, Mark, Point, Stage};
+use crate::depiction::{Area, Hue, Mark, Point, Stage};
+use crate::projection::{DepictionCache, Selection};
 use crate::sim::history::History;
 use crate::text::page::ring as words;
 use serde_json::{Value, json};
@@ -81,7 +81,7 @@ fn the_discs_and_beads_follow_the_engines_walk() {
         };
         cluster["nodes"] = (3 + dice.below(8)).into();
         let history = play(&file(cluster, seed, &[put("A", &["milk"]), json!({"advance": "1s"})]));
-        let stage = stage_of(&mut SceneCache::default(), &history, &selection(&mut dice));
+        let stage = stage_of(&mut DepictionCache::default(), &history, &selection(&mut dice));
         assert_eq!(shape::faults(&stage), [""; 0], "seed {seed}");
         let (drawn, owners) = (drawn_tokens(&stage), owners(&history));
         for (step, (token, owner)) in drawn.iter().zip(&owners).enumerate() {
@@ -103,7 +103,7 @@ fn many_tokens_leave_the_ring_its_size() {
     for preset in ["cassandra", "riak"] {
         for (room, least) in [(PRESENTER, 4_200), (LAPTOP, 3_300)] {
             let history = play(&file(json!({"preset": preset, "nodes": 6}), 1, &[]));
-            let stage = stage_of(&mut SceneCache::default(), &history, &on(room));
+            let stage = stage_of(&mut DepictionCache::default(), &history, &on(room));
             assert!(2 * stage.circle.1 >= least, "{preset} on {room:?}: {}", stage.circle.1);
             assert_eq!((stage.overflow, stage.pieces.power_buttons.len()), (0, 6));
         }
@@ -115,7 +115,7 @@ fn a_skipped_token_says_so() {
     let mut said = 0;
     for seed in 0..30 {
         let history = play(&file(json!({"nodes": 6, "virtual_nodes": 8}), seed, &[]));
-        let stage = stage_of(&mut SceneCache::default(), &history, &on(LAPTOP));
+        let stage = stage_of(&mut DepictionCache::default(), &history, &on(LAPTOP));
         let owners = owners(&history);
         if let [first, second, third, ..] = &owners[..]
             && second != first
@@ -133,7 +133,7 @@ fn a_token_that_riak_counts_again_says_so() {
     let counts_again = |script: &[Value]| {
         let history = play(&file(json!({"preset": "riak", "nodes": 3}), 1, script));
         let selection = Selection { request: Some(0), ..on(LAPTOP) };
-        let stage = stage_of(&mut SceneCache::default(), &history, &selection);
+        let stage = stage_of(&mut DepictionCache::default(), &history, &selection);
         ["A", "B"]
             .map(|node| remarks(&stage, Hue::Warning, words::counts_again(node)))
             .iter()

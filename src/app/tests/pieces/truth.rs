@@ -2,10 +2,10 @@
 //! not the table of facts.
 
 use super::KEY;
+use crate::depiction::{Mark, NodeLook, Piece, Point, Stage, StageView, Subject};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
-use crate::scene::{Mark, NodeLook, Piece, Point, Stage, StageView, Subject};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::trace::TraceKind;

@@ -4,7 +4,7 @@ use crate::app::tests::live::{ALICE, BOB, replicas, request, workbench};
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonMsg, MergeChoice, Model, Msg, ViewMsg, update,
 };
-use crate::scene::{Area, End, Hue, Mark, Role, Size, StageView};
+use crate::depiction::{Area, End, Hue, Mark, Role, Size, StageView};
 
 fn versions(link: &str, width: i32, height: i32) -> Model {
     let mut model = workbench(link);
@@ -18,13 +18,13 @@ fn boxes(model: &Model, wanted: Role) -> Vec<Area> {
         Mark::Box { area, role, .. } if *role == wanted.class() => Some(*area),
         _ => None,
     };
-    model.scene().stage.drawing.marks().filter_map(area).collect()
+    model.depiction().stage.drawing.marks().filter_map(area).collect()
 }
 
 /// Returns the versions that the Versions view marks as this client's context. The client's pin either touches them or
 /// brackets them. Versions are numbered in the order they were written.
 fn pinned(model: &Model, client: &str) -> Vec<usize> {
-    let drawing = &model.scene().stage.drawing;
+    let drawing = &model.depiction().stage.drawing;
     let name = |mark: &Mark| match mark {
         Mark::Text(label) if label.role == Role::OnSolid.class() && label.text.contains(client) => {
             Some(label.area)
@@ -69,7 +69,7 @@ fn pins_follow_the_contexts_through_a_fork_and_a_merge() {
 
         // Bob's put grows from his sibling, so it stands in the merge's generation.
         update(&mut model, Msg::Client(BOB, ClientMsg::Put));
-        let merge = model.scene().stage.drawing.buttons[3].area;
+        let merge = model.depiction().stage.drawing.buttons[3].area;
         assert!(
             matches!(boxes(&model, Role::Ghost)[..], [put] if put.left == merge.left && put.top != merge.top)
         );
@@ -91,7 +91,7 @@ fn only_a_wrong_clocks_line_slants() {
         Some(from != to)
     };
     assert_eq!(
-        Vec::from_iter(model.scene().stage.drawing.marks().filter_map(slant)),
+        Vec::from_iter(model.depiction().stage.drawing.marks().filter_map(slant)),
         [false, true, false]
     );
 }
@@ -104,9 +104,9 @@ fn equal_timestamps_stand_together() {
     }
     update(&mut model, Msg::Client(ALICE, ClientMsg::Put));
     request(&mut model, BOB, ClientMsg::Put);
-    let scene = model.scene();
-    assert_eq!(scene.stage.drawing.buttons.len(), 2);
-    let stamps = scene
+    let depiction = model.depiction();
+    assert_eq!(depiction.stage.drawing.buttons.len(), 2);
+    let stamps = depiction
         .stage
         .drawing
         .marks()
@@ -136,9 +136,9 @@ fn every_border_between_two_sides_in_a_row_is_dashed() {
     update(&mut model, ViewMsg::ShowView(StageView::Quorum));
     let groups = vec![vec![End::Node(0), End::Node(2)], vec![End::Node(1)]];
     update(&mut model, ClusterMsg::Partition { groups, one_way: false });
-    let scene = model.scene();
+    let depiction = model.depiction();
     let mut places = Vec::from_iter(
-        scene.stage.cuts[0].path.split('M').skip(1).map(|dash| dash.split(' ').next()),
+        depiction.stage.cuts[0].path.split('M').skip(1).map(|dash| dash.split(' ').next()),
     );
     places.dedup();
     assert_eq!(places.len(), 2);
@@ -152,7 +152,7 @@ fn a_circle_of_requests_has_all_four_arrows_on_a_phone() {
     while model.run().withheld().is_some() {
         update(&mut model, LessonMsg::Onward);
     }
-    let drawing = &model.scene().stage.drawing;
+    let drawing = &model.depiction().stage.drawing;
     let marks = drawing
         .below
         .iter()
@@ -167,7 +167,7 @@ fn a_client_that_is_cut_off_alone_gets_a_cut() {
     let mut model = versions("nodes=3", 8_000, 6_000);
     let groups = vec![vec![End::Client(ALICE)], (0..3).map(End::Node).collect()];
     update(&mut model, ClusterMsg::Partition { groups, one_way: true });
-    assert!(!model.scene().stage.cuts[0].arrows.is_empty());
+    assert!(!model.depiction().stage.cuts[0].arrows.is_empty());
 }
 
 #[test]

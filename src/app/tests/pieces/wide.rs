@@ -4,9 +4,11 @@ use super::runs::{self, Dice};
 use super::{KEY, Survey, play, put, shape, stage_of};
 use crate::app::tests::lecture::{after_cues, demo_named};
 use crate::app::{ViewMsg, update};
+use crate::depiction::{
+    End, FlightShape, Mark, Point, Size, Stage, StageNeeds, StageView, Subject,
+};
 use crate::effort;
-use crate::projection::{SceneCache, Selection, View};
-use crate::scene::{End, FlightShape, Mark, Point, Size, Stage, StageNeeds, StageView, Subject};
+use crate::projection::{DepictionCache, Selection, View};
 use crate::sim::history::Cursor;
 use crate::text::page::{pieces, ring::Errand};
 use crate::time::SimDuration;
@@ -53,7 +55,7 @@ fn get(client: &str, via: &str) -> Value {
 }
 
 fn still(file: &Value, selection: &Selection) -> Stage {
-    let stage = stage_of(&mut SceneCache::default(), &play(file), selection);
+    let stage = stage_of(&mut DepictionCache::default(), &play(file), selection);
     assert_eq!(shape::faults(&stage), [""; 0]);
     stage
 }
@@ -132,7 +134,8 @@ fn presented_messages_keep_their_labels() {
         [put("B", &["milk", "eggs"]), put_by("Bob", "D", &["jam"]), wait(), get("Bob", "C")];
     let mut history = play(&file(2, &script));
     for view in [StageView::Ring, StageView::Quorum] {
-        let (selection, mut cache) = (Selection { view, ..on(PRESENTER) }, SceneCache::default());
+        let (selection, mut cache) =
+            (Selection { view, ..on(PRESENTER) }, DepictionCache::default());
         for step in 0..history.edge().0 {
             history.seek(Cursor(step));
             for time in [0, 2].map(|ms| history.world().now() + SimDuration::from_ms(ms)) {
@@ -210,7 +213,7 @@ fn a_presented_demo_ends_on_its_cause() {
         let (mut model, selection) = (after_cues(demo_named(name), cues), on(DEMO));
         update(&mut model, ViewMsg::Enlarge(true));
         update(&mut model, ViewMsg::FitStage(selection.stage, selection.needs));
-        let stage = &model.scene().stage;
+        let stage = &model.depiction().stage;
         assert_eq!((stage.view, stage.overflow), (view, 0));
         assert!(says(stage.drawing.marks(), text), "{name}");
     }

@@ -2,11 +2,11 @@
 
 use super::{Learner, card, puzzle, read};
 use crate::app::{ClusterMsg, LessonMsg, Listed, TimeMsg, update};
+use crate::depiction::{End, Onward};
 use crate::effort;
 use crate::homework::answer_key::AnswerKey;
 use crate::homework::receipt::Receipt;
 use crate::lesson;
-use crate::scene::{End, Onward};
 use crate::time::SimDuration;
 use serde_json::{Value, json};
 use std::rc::Rc;

@@ -2,10 +2,10 @@
 
 use super::{Learner, card, puzzle, read};
 use crate::app::{BranchMsg, ClusterMsg, LessonMsg, Listed, Model, update};
+use crate::depiction::{NodeState, Onward};
 use crate::dynamo::policy::Knob;
 use crate::lesson::{self, Rule};
 use crate::scenario;
-use crate::scene::{NodeState, Onward};
 use crate::text::page::paper::TERMS;
 use crate::text::page::{self};
 use serde_json::{Value, json};
@@ -58,7 +58,7 @@ fn a_test_can_be_skipped_left_and_interrupted() {
     let down = |model: &Model| {
         String::from_iter(
             model
-                .scene()
+                .depiction()
                 .stage
                 .nodes
                 .iter()

@@ -2,7 +2,7 @@
 
 use super::{Learner, card, puzzle, read};
 use crate::app::{LessonMsg, Listed, TimeMsg, update};
-use crate::scene::Onward;
+use crate::depiction::Onward;
 use serde_json::{Value, json};
 
 impl Learner {

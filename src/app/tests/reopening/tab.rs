@@ -5,7 +5,7 @@ use crate::app::state::story_text::StoryText;
 use crate::app::story::TextMsg;
 use crate::app::tests::live::{click, workbench};
 use crate::app::{FileMsg, Model, Msg, Request, Snapshot, TimeMsg, update_lazily};
-use crate::scene::Lock;
+use crate::depiction::Lock;
 use strum::VariantArray;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]

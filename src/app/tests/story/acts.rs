@@ -4,9 +4,9 @@ use super::{requests, workbench};
 use crate::app::{
     ClientMsg, ClusterMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, UpdateMsg, WaitMsg, update,
 };
+use crate::depiction::{Chance, End, ValueKind};
 use crate::dynamo::message::Outcome;
 use crate::scenario;
-use crate::scene::{Chance, End, ValueKind};
 use crate::sim::history::History;
 use crate::sim::random::Stream;
 use crate::sim::story::Timing;
@@ -88,7 +88,7 @@ pub(super) fn has_via(model: &Model) -> bool {
 
 fn ask(model: &mut Model, client: u16, via: u16, request: Request) {
     let via = Some(via).filter(|_| has_via(model));
-    let has_siblings = model.scene().clients[usize::from(client)].siblings.len() > 1;
+    let has_siblings = model.depiction().clients[usize::from(client)].siblings.len() > 1;
     let typed = |number: u32| match model.values() {
         ValueKind::Numbers => UpdateMsg::TypeItem(number.to_string()).into(),
         ValueKind::Carts => ClientMsg::AddItem(number.to_string()),

@@ -245,7 +245,7 @@ fn a_text_that_was_stored_beside_its_run_joins_it() {
 fn a_typed_view_is_shown_and_survives_an_edit_with_its_caption() {
     let text = "View: versions\nAlice puts 1\nCaption: One version # of x";
     let mut model = typed(text);
-    assert_eq!(model.scene().stage.view, crate::scene::StageView::Versions);
+    assert_eq!(model.depiction().stage.view, crate::depiction::StageView::Versions);
     request(&mut model, 0, ClientMsg::Get);
     let kept = text_of(&mut model);
     assert!(text.lines().all(|line| kept.matches(line).count() == 1), "{kept}");

@@ -8,8 +8,8 @@ use crate::app::story::{RowEdit, StoryMsg};
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, PartitionDraft, TimeMsg, update,
 };
+use crate::depiction::{Chance, End, LinkChange};
 use crate::dynamo::message::Outcome;
-use crate::scene::{Chance, End, LinkChange};
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::story::{Direction, Timing};
 use crate::text::log;
@@ -150,7 +150,7 @@ fn reached(model: &Model) -> usize {
 
 /// Uses the partition form to move a node from Bob's side to Alice's.
 fn apply_form(model: &mut Model) {
-    let panel = model.scene().partition.clone();
+    let panel = model.depiction().partition.clone();
     let draft = PartitionDraft::standing(&panel);
     let own = draft.group_of(End::Client(ALICE));
     let far = (0..5).map(End::Node).find(|it| draft.group_of(*it) != own).unwrap();
@@ -181,7 +181,7 @@ fn a_split_changes_sides_in_its_row_and_in_the_form() {
     request(&mut model, BOB, ClientMsg::Get);
     let before = model.saved_run();
     apply_form(&mut model);
-    assert_eq!((reached(&model), model.scene().partition.groups.len()), (4, 2));
+    assert_eq!((reached(&model), model.depiction().partition.groups.len()), (4, 2));
     update(&mut model, BranchMsg::Undo);
     assert_eq!(model.saved_run(), before);
 }

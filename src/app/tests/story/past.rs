@@ -8,7 +8,7 @@ use super::{
 use crate::app::examples::LECTURE;
 use crate::app::story::{RowEdit, StoryMsg};
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, WaitMsg, update};
-use crate::scene::Lock;
+use crate::depiction::Lock;
 use crate::sim::command::Command;
 
 fn press(model: &mut Model, row: usize) {

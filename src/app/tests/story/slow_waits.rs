@@ -15,7 +15,7 @@ fn a_slow_wait_shows_its_progress_and_then_its_real_length() {
     update(&mut model, Msg::Wait(WaitMsg(DAY)));
     for msg in [TimeMsg::Frame(16_000), TimeMsg::Frame(16_000), TimeMsg::Pause] {
         update(&mut model, msg);
-        let headline = model.scene().headline.clone().expect("a headline");
+        let headline = model.depiction().headline.clone().expect("a headline");
         assert_eq!(*headline.text, log::waiting(model.time().since(start), DAY));
     }
     let passed = model.time().since(start);

@@ -8,8 +8,8 @@ use crate::app::story::{RowEdit, StoryMsg, TextMsg};
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update,
 };
+use crate::depiction::ValueKind;
 use crate::dynamo::message::{MessageKind, Outcome};
-use crate::scene::ValueKind;
 
 const STALE: &str = "3 nodes, W = 2, R = 1, strict\n\nAlice puts 1 via A\nAlice puts 2 via A\n  Drop the write to C\nBob gets via C\n";
 

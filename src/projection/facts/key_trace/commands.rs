@@ -1,13 +1,13 @@
 //! Records each user command as a note on a node's lane, or else as a remark above all lanes.
 
 use super::{Entry, Reader, Span};
+use crate::depiction::NodeState;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::MessageKind;
 use crate::projection::clocks::order;
 use crate::projection::facts::stored;
 use crate::projection::views::ViewMoment;
 use crate::projection::why::end;
-use crate::scene::NodeState;
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::world::World;

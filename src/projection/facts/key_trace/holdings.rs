@@ -2,13 +2,13 @@
 //! or an expiry, it's only the cue to look at the replayed world.
 
 use super::{Custody, Entry, Held, Holding, Reader, Span};
+use crate::depiction::{NodeState, VersionLetter};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::node::Node;
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::projection::clocks::order;
-use crate::scene::{NodeState, VersionLetter};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::{Health, World};

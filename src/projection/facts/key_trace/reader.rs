@@ -3,6 +3,7 @@
 use super::gaps::Gaps;
 use super::holdings::needs_world;
 use super::{Call, Column, Custody, Entry, KeyTrace, Span, ToldFlight};
+use crate::depiction::{Order, QuorumResult};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, MessageKind, RequestBody};
 use crate::dynamo::note::{DecisionStep, HintFate, Note};
@@ -12,7 +13,6 @@ use crate::projection::facts::stored;
 use crate::projection::request::RequestView;
 use crate::projection::views::ViewMoment;
 use crate::projection::why::end;
-use crate::scene::{Order, QuorumResult};
 use crate::sim::command::ClientOp;
 use crate::sim::flight::{Flight, FlightId, Loss};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};

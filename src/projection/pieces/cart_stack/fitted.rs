@@ -1,13 +1,13 @@
 //! Fits each cart stack into the room that its view has given it.
 
 use super::{Block, CartStack, Flank, NoteLength, Spot, Style, is_one_short_cart, remarks};
+use crate::depiction::{Area, Piece};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::{Facts, NodeRow};
 use crate::projection::layout::{Layout, Stall};
 use crate::projection::pieces::cart::{ChipStyle, Listing};
 use crate::projection::pieces::note::Remark;
 use crate::projection::pieces::{TEXT, TEXT_LARGE, TEXT_SMALL};
-use crate::scene::{Area, Piece};
 
 /// The number of styles, at the start of the list, that differ only in font size. One of those sizes is picked for all
 /// nodes' carts.

@@ -3,11 +3,11 @@
 use super::painter::{Painter, stroke};
 use super::place::LETTERS;
 use crate::checked::narrow;
+use crate::depiction::{Anchor, Area, Hue, Role};
 use crate::dynamo::ids::NodeId;
 use crate::projection::news::{Spread, Way};
 use crate::projection::route::Route;
 use crate::projection::views::sheet::{HEAD, arrowhead, take_top};
-use crate::scene::{Anchor, Area, Hue, Role};
 use crate::text::page::gossip as words;
 
 const NEWS: Hue = Hue::Accent;

@@ -1,7 +1,7 @@
 //! Arranges the nodes' discs on one or more circles.
 
+use crate::depiction::Area;
 use crate::projection::layout::{PointF, tenths};
-use crate::scene::Area;
 use std::f64::consts::TAU;
 
 #[derive(Clone, Debug)]

@@ -3,9 +3,9 @@
 use super::painter::Painter;
 use super::place::LETTERS;
 use crate::checked::narrow;
+use crate::depiction::{Anchor, Area, Hue, NodeState, Point, Role};
 use crate::projection::news::{Silence, Watcher, detector};
 use crate::projection::views::sheet::{line, take_top};
-use crate::scene::{Anchor, Area, Hue, NodeState, Point, Role};
 use crate::text::log;
 use crate::text::page::{self, gossip as words};
 use crate::time::SimDuration;

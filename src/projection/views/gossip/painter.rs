@@ -2,6 +2,9 @@
 
 use super::place::{LETTERS, LINE, Places, TITLE, caption_font};
 use crate::checked::narrow;
+use crate::depiction::{
+    Anchor, Area, Drawing, Hue, Mark, MemberStatus, NodeState, Omissions, Omit, Role, point_attr,
+};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::MessageKind;
 use crate::projection::facts::Facts;
@@ -12,9 +15,6 @@ use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::projection::views::sheet;
 use crate::projection::views::sheet::take_top;
-use crate::scene::{
-    Anchor, Area, Drawing, Hue, Mark, MemberStatus, NodeState, Omissions, Omit, Role, point_attr,
-};
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use crate::text::page::{self, gossip as words};

@@ -2,10 +2,10 @@
 
 use super::circle::{Placed, discs};
 use crate::checked::narrow;
+use crate::depiction::{Area, Point};
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, PointF, tenths};
 use crate::projection::typeset::Font;
-use crate::scene::{Area, Point};
 use crate::text::page::gossip as words;
 
 /// The view's smallest font size. `LINE` is the height of a line in that font. All sizes here are in unscaled CSS

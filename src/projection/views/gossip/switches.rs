@@ -3,11 +3,11 @@
 use super::painter::Painter;
 use super::place::LETTERS;
 use crate::checked::saturate;
+use crate::depiction::{Anchor, Area, Hue, Mark, Point, Role, Shape, StageAction, StageButton};
 use crate::dynamo::policy::{Detector, Knob, KnobValue};
 use crate::projection::layout::tenths;
 use crate::projection::news::{Topic, period};
 use crate::projection::views::sheet::line;
-use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape, StageAction, StageButton};
 use crate::text::page::gossip as words;
 use crate::time::SimDuration;
 

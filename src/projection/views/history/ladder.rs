@@ -4,13 +4,13 @@
 use super::Subject;
 use super::proof::Row;
 use crate::checked::narrow;
-use crate::projection::layout::Layout;
-use crate::projection::typeset::Font;
-use crate::projection::views::sheet::{add, line};
-use crate::scene::{
+use crate::depiction::{
     Anchor, Area, Drawing, Guarantee, HistoryAction, Hue, Mark, Point, Role, RungChoice,
     StageAction, StageButton,
 };
+use crate::projection::layout::Layout;
+use crate::projection::typeset::Font;
+use crate::projection::views::sheet::{add, line};
 use crate::text::page::history::{self as words, RungAnswer};
 
 const COLUMN: f64 = 206.0;

@@ -4,13 +4,13 @@ use super::Subject;
 use super::place::{self, KNOB, LINE, PADDING, Parts, PlacedBar};
 use crate::check::consistency::{Consistency, Link};
 use crate::checked::narrow;
-use crate::projection::layout::Layout;
-use crate::projection::typeset::Font;
-use crate::projection::views::sheet::{add, arrow, line, polyline};
-use crate::scene::{
+use crate::depiction::{
     Anchor, Area, BarEnd, Drawing, Guarantee, Handle, HistoryAction, Hue, Label, Mark, Point, Role,
     Shape, StageAction, StageButton,
 };
+use crate::projection::layout::Layout;
+use crate::projection::typeset::Font;
+use crate::projection::views::sheet::{add, arrow, line, polyline};
 use crate::text::page::history as words;
 use crate::text::short_names::ShortNames;
 

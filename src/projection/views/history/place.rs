@@ -4,9 +4,9 @@
 use super::bars::Bar;
 use super::{Subject, axis, ladder, replicas};
 use crate::checked::narrow;
+use crate::depiction::{Area, HistoryFocus, Point};
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
-use crate::scene::{Area, HistoryFocus, Point};
 use crate::text::page::history as words;
 
 /// The height of a line of text.

@@ -6,7 +6,7 @@ use crate::check::consistency::{
     Conflict, Consistency, Judged, LADDER, Link, Order, Request, RunHistory, Rung, Unfit,
 };
 use crate::check::judge::has_converged;
-use crate::scene::Guarantee;
+use crate::depiction::Guarantee;
 use crate::text::history;
 use crate::text::page::history::{self as words, RungAnswer};
 

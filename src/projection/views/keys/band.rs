@@ -3,11 +3,13 @@
 use super::place::{LETTERS, RIM};
 use super::stats::KeyStats;
 use crate::checked::narrow;
+use crate::depiction::{
+    Anchor, Area, Drawing, Hue, Mark, Role, Shape, Spot, SpotTarget, push_point,
+};
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::ring::Token;
 use crate::projection::layout::Layout;
 use crate::projection::ring::{color, turn};
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Role, Shape, Spot, SpotTarget, push_point};
 
 /// How many slices the ring's band of tokens is drawn in. The number is fixed, so 3,000 tokens cost no more to draw than
 /// 500.

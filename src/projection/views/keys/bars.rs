@@ -3,6 +3,7 @@
 use super::place::{Chart, LETTERS, LINE};
 use super::stats::KeyStats;
 use crate::checked::{ExpectOrDefault, truncate};
+use crate::depiction::{Anchor, Area, Copies, Drawing, Hue, LoadBar, Mark, Point, Role, Shape};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Spread;
 use crate::projection::layout::Layout;
@@ -10,7 +11,6 @@ use crate::projection::pieces::disc;
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
 use crate::projection::views::sheet::{line, text};
-use crate::scene::{Anchor, Area, Copies, Drawing, Hue, LoadBar, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
 /// The minimum length of a load bar's track, in unscaled CSS pixels. A label beside the track is dropped if it would make

@@ -2,12 +2,12 @@
 
 use super::stats::KeyStats;
 use crate::checked::truncate;
+use crate::depiction::{
+    Area, Drawing, Hue, KeyDot, NodeColor, Point, Role, Shape, Spot, SpotTarget, push_point, px,
+};
 use crate::dynamo::ids::Key;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::ring::{color, turn};
-use crate::scene::{
-    Area, Drawing, Hue, KeyDot, NodeColor, Point, Role, Shape, Spot, SpotTarget, push_point, px,
-};
 use crate::text::page::keys::Reach;
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;

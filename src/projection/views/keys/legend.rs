@@ -3,9 +3,9 @@
 use super::dots::Look;
 use super::place::LETTERS;
 use super::stats::KeyStats;
+use crate::depiction::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::projection::layout::Layout;
 use crate::projection::ring::HUES;
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
 /// Draws a legend entry for each of `looks` that needs explaining, as many as fit into `line`.

@@ -3,10 +3,10 @@
 use super::dots::{MIDDLE, marker};
 use super::place::LETTERS;
 use super::stats::KeyStats;
+use crate::depiction::{Anchor, Copies, Drawing, Hue, Label, Mark, Point, Role, Shape};
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Copies, Drawing, Hue, Label, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
 /// The largest font size of the number in the middle of the ring, in unscaled CSS pixels.

@@ -1,9 +1,9 @@
 //! Divides the stage between the ring and the bars. Each node's disc stands at the start of its bar.
 
 use crate::checked::narrow;
+use crate::depiction::{Area, Point};
 use crate::projection::block::Block;
 use crate::projection::layout::{ClientStyle, Layout};
-use crate::scene::{Area, Point};
 
 /// The Keys view's smallest font size, in unscaled CSS pixels. Those are this file's default unit.
 pub(super) const LETTERS: f64 = 12.0;

@@ -2,11 +2,11 @@
 
 use super::ViewMoment;
 use crate::checked::ExpectOrDefault;
+use crate::depiction::{CardTone, Copies, Headline, KeysChoice, Omit, ValueKind};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::ring::spread::Moved;
 use crate::projection::shop;
-use crate::scene::{CardTone, Copies, Headline, KeysChoice, Omit, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::preview::{Placed, TypicalLoads};

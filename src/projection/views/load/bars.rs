@@ -3,11 +3,11 @@
 use super::columns::{Columns, DOTS_IN_A_ROW};
 use super::{LETTERS, paint, text};
 use crate::checked::narrow;
-use crate::projection::layout::Layout;
-use crate::projection::views::sheet::add_dots;
-use crate::scene::{
+use crate::depiction::{
     Anchor, Area, Drawing, Focus, Hue, Load, Mark, NodeLoad, Point, Role, point_attr, px,
 };
+use crate::projection::layout::Layout;
+use crate::projection::views::sheet::add_dots;
 use crate::sort::Sorted;
 use crate::text::page::load as words;
 use std::cmp::Reverse;

@@ -2,9 +2,9 @@
 
 use super::{Detail, LINE};
 use crate::checked::narrow;
+use crate::depiction::Area;
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::Layout;
-use crate::scene::Area;
 
 /// A full queue is a square with this many dots on each side.
 pub(super) const DOTS_IN_A_ROW: i32 = 5;

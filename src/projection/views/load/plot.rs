@@ -3,12 +3,12 @@
 use super::{LETTERS, LINE, paint, take_bottom, take_top, text};
 use crate::check::scale::SIZES;
 use crate::checked::narrow;
-use crate::projection::layout::Layout;
-use crate::projection::views::sheet::polyline;
-use crate::scene::{
+use crate::depiction::{
     Anchor, Area, Drawing, Hue, Mark, Point, Role, ScaleLine, ScalePlot, ScalePoint, StageAction,
     StageButton,
 };
+use crate::projection::layout::Layout;
+use crate::projection::views::sheet::polyline;
 use crate::sort::Sorted;
 use crate::text::page::{keys::number, scale as words};
 

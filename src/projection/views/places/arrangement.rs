@@ -2,13 +2,13 @@
 //! controls sit in their own band's title line. Sizes are in unscaled CSS pixels.
 
 use crate::checked::narrow;
+use crate::depiction::{Area, ClientForm};
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, Lineup, clients};
 use crate::projection::pieces::cart_stack::Flank;
 use crate::projection::pieces::client::ONE_LINE;
-use crate::scene::{Area, ClientForm};
 use crate::sort::Sorted;
 
 /// The minimum and maximum width of a stall, the area around a node that holds the key. In a wide stall, the cart is drawn

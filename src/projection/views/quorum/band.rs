@@ -1,6 +1,7 @@
 //! Which nodes counted for a request, as its coordinator reported them up to the cursor.
 
 use super::super::ViewMoment;
+use crate::depiction::Omit;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::note::Note;
@@ -10,7 +11,6 @@ use crate::dynamo::quorum::level::{Required, Shortfall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::projection::request::{QuorumProgress, RequestView};
-use crate::scene::Omit;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};

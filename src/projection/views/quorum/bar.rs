@@ -3,6 +3,11 @@
 use super::band::{Band, upcoming};
 use super::paint::{Painter, Side};
 use crate::checked::narrow;
+use crate::depiction::conditions::seat_number;
+use crate::depiction::{
+    Anchor, Area, Hue, Mark, OTHER_REQUESTS_ROW, Omit, Point, QuorumResult, RequestKind, Role,
+    Shape, Withheld,
+};
 use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::Level;
 use crate::projection::facts::stored;
@@ -12,11 +17,6 @@ use crate::projection::pieces::slots::{self, Tally};
 use crate::projection::pieces::{GAP, TEXT, TEXT_LARGE};
 use crate::projection::request::Condition;
 use crate::projection::views::sheet::text;
-use crate::scene::conditions::seat_number;
-use crate::scene::{
-    Anchor, Area, Hue, Mark, OTHER_REQUESTS_ROW, Omit, Point, QuorumResult, RequestKind, Role,
-    Shape, Withheld,
-};
 use crate::sim::client::OpKind;
 use crate::text::page::{self, Texts, pieces, quorum as words, quorum_centers, seat};
 

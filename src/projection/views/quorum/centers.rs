@@ -4,12 +4,12 @@ use super::super::ViewMoment;
 use super::super::sheet::line;
 use super::band::Band;
 use super::paint::{Painter, Side};
+use crate::depiction::{Anchor, Area, Hue, Mark, Point, Role, Shape};
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::quorum::counting::Counting;
 use crate::projection::pieces::slots;
 use crate::projection::request::Condition;
-use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape};
 use crate::text::page::quorum_centers::{self as words, Share};
 
 /// Returns how many answers a request needs from the data center `center`, and how many it has from there.

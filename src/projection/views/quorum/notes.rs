@@ -1,10 +1,10 @@
 //! What the Quorum view adds to a node's note.
 
 use super::band::{Band, Bands, ReplyContent};
+use crate::depiction::{NodeState, Role};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::Facts;
 use crate::projection::pieces::note::Remark;
-use crate::scene::{NodeState, Role};
 use crate::text::page::quorum as words;
 
 pub(super) fn remarks(facts: &Facts, bands: &Bands<'_>, row: &[NodeId]) -> Vec<(NodeId, Remark)> {

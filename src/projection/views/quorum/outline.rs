@@ -1,7 +1,7 @@
 //! The shape of a band: a bar along the row, with a column for each node that counted.
 
+use crate::depiction::{Area, Point, point_attr};
 use crate::projection::layout::PointF;
-use crate::scene::{Area, Point, point_attr};
 
 /// Returns the SVG path around `bar` and the columns that stick out of it, `reaches`. The columns must be in left-to-right
 /// order, and all above or all below the bar. `corner` is the largest corner radius, in tenths of a CSS pixel.

@@ -5,6 +5,7 @@ use super::outline::outline;
 use super::place::Places;
 use super::verdict::{Conclusion, holders, request};
 use crate::checked::narrow;
+use crate::depiction::{Anchor, Area, Drawing, Hue, Mark, Point, QuorumResult, Role, Shape};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, Stall, tenths};
@@ -12,7 +13,6 @@ use crate::projection::pieces::slots::Slots;
 use crate::projection::pieces::{GAP, TEXT, TEXT_LARGE};
 use crate::projection::typeset::Font;
 use crate::projection::views::ViewMoment;
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, QuorumResult, Role, Shape};
 use crate::text::page::quorum as words;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! Divides the stage from top to bottom. No stored value has a say, so a new one moves no disc. Sizes are in unscaled
 //! CSS pixels.
 
+use crate::depiction::{Area, Omit};
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, Rank};
 use crate::projection::pieces::cart_stack::Flank;
 use crate::projection::views::ViewMoment;
-use crate::scene::{Area, Omit};
 
 #[derive(Default)]
 pub(super) struct Places {

@@ -2,11 +2,11 @@
 
 use super::super::ViewMoment;
 use super::band::{Band, Bands, Member, ReplyContent};
+use crate::depiction::{Hue, NodeState, Omit};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::version::Record;
 use crate::projection::facts::Facts;
-use crate::scene::{Hue, NodeState, Omit};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;

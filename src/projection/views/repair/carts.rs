@@ -4,6 +4,7 @@
 use super::pair::Pair;
 use super::place::{LETTERS, LINE, Parts};
 use crate::checked::narrow;
+use crate::depiction::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, TreePlace};
 use crate::dynamo::ids::Key;
 use crate::projection::facts::Copies;
 use crate::projection::layout::Layout;
@@ -14,7 +15,6 @@ use crate::projection::pieces::{GAP_SMALL, TEXT_SMALL};
 use crate::projection::typeset::Font;
 use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{take_top, text};
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, TreePlace};
 use crate::text::page::carts::{REST, is_count_of_rest};
 use crate::text::page::repair as words;
 

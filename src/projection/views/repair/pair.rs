@@ -1,5 +1,6 @@
 //! Picks the two replicas to show, and reads their trees from the engine.
 
+use crate::depiction::{Omit, TreeFound, TreePlace, ValueKind};
 use crate::dynamo::ids::{Key, KeyId, NodeId};
 use crate::dynamo::merkle::{MerkleTree, Shape, TreeQuestion};
 use crate::dynamo::node::{Comparison, Node};
@@ -8,7 +9,6 @@ use crate::dynamo::version::Record;
 use crate::projection::facts::stored;
 use crate::projection::key_count;
 use crate::projection::views::ViewMoment;
-use crate::scene::{Omit, TreeFound, TreePlace, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;

@@ -2,10 +2,10 @@
 //! the cluster. Messages travel between the replicas' discs, below the leaves.
 
 use crate::checked::narrow;
+use crate::depiction::Area;
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, Lineup};
-use crate::scene::Area;
 
 /// The view's smallest font size. Like all sizes below, it's in unscaled CSS pixels.
 pub(super) const LETTERS: f64 = 12.0;

@@ -3,10 +3,10 @@
 use super::pair::{Pair, Shown};
 use super::place::{LETTERS, Parts};
 use super::window::Window;
+use crate::depiction::{Anchor, CardTone, Drawing, Headline, Hue, Mark, Role, Shape, TreePlace};
 use crate::dynamo::merkle::EMPTY;
 use crate::dynamo::node::Progress;
 use crate::projection::layout::Layout;
-use crate::scene::{Anchor, CardTone, Drawing, Headline, Hue, Mark, Role, Shape, TreePlace};
 use crate::text::page::repair as words;
 
 pub(super) fn draw(

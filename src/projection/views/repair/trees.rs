@@ -4,15 +4,15 @@ use super::pair::Pair;
 use super::place::{LETTERS, LINE, Parts};
 use super::window::Window;
 use crate::checked::narrow;
+use crate::depiction::{
+    Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, Spot, SpotTarget, TreeFound, TreePlace,
+    point_attr,
+};
 use crate::dynamo::merkle::EMPTY;
 use crate::projection::layout::Layout;
 use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::projection::views::sheet::line;
-use crate::scene::{
-    Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, Spot, SpotTarget, TreeFound, TreePlace,
-    point_attr,
-};
 use crate::text::log::short_hash;
 use crate::text::page::repair as words;
 

@@ -1,8 +1,8 @@
 //! The part of a tree that fits on the stage. A deep tree shows four levels, which follow the comparison down.
 
 use super::pair::Pair;
+use crate::depiction::TreePlace;
 use crate::dynamo::merkle::Shape;
-use crate::scene::TreePlace;
 use std::ops::Range;
 
 /// The most leaves of a tree that is drawn whole.

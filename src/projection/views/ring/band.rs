@@ -1,11 +1,11 @@
 //! Arcs around the ring's center.
 
 use crate::checked::truncate;
+use crate::depiction::{point_attr, px};
 use crate::dynamo::ring::Ring;
 use crate::projection::facts::RingFacts;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::ring::turn;
-use crate::scene::{point_attr, px};
 
 /// Half the gap between two arcs, in turns.
 const GAP: f64 = 0.0016;

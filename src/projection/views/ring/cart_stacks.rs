@@ -2,13 +2,13 @@
 
 use super::geometry::Geometry;
 use super::outside::{Outside, Reach};
+use crate::depiction::{Area, Piece};
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::layout::Layout;
 use crate::projection::pieces::cart::{CART_LINES_MAX, ChipStyle, Listing};
 use crate::projection::pieces::cart_stack::{self, CartStack, NoteLength, Spot, Style};
 use crate::projection::pieces::note::Remark;
 use crate::projection::pieces::{TEXT, TEXT_HUGE, TEXT_LARGE, TEXT_SMALL};
-use crate::scene::{Area, Piece};
 use std::borrow::Cow;
 
 const fn style(letters: f64, width: f64, listing: Listing, carts: usize) -> Style {

@@ -3,10 +3,10 @@
 
 use super::placement::FULL_DISCS_MAX;
 use crate::checked::truncate;
+use crate::depiction::{Area, ClientForm, Point, Size};
 use crate::projection::facts::{RingFacts, Tokens};
 use crate::projection::layout::{Layout, PointF};
 use crate::projection::pieces::GAP;
-use crate::scene::{Area, ClientForm, Point, Size};
 
 /// The width reserved for carts to the left and right of the ring.
 const CART_STACK_WIDTH: f64 = 76.0;

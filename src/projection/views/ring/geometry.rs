@@ -5,11 +5,11 @@ use super::lanes::Lanes;
 use super::placement::{Placement, shorter_way};
 use super::sectors::Sectors;
 use crate::checked::narrow;
+use crate::depiction::{Area, ClientForm, PowerButton, Size};
 use crate::projection::facts::RingFacts;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::pieces::GAP;
 use crate::projection::pieces::disc::{TARGET, power_button};
-use crate::scene::{Area, ClientForm, PowerButton, Size};
 use std::f64::consts::TAU;
 
 /// Two discs are close if their middles are less than this many radii apart.

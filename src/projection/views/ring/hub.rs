@@ -4,15 +4,15 @@
 use super::band::sector;
 use super::geometry::Geometry;
 use crate::checked::narrow;
+use crate::depiction::{
+    Anchor, Area, CardTone, Hue, Label, Piece, Point, QuorumResult, Role, Shape, Subject,
+};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::{Facts, RingFacts, ShopFacts, Tokens};
 use crate::projection::layout::tenths;
 use crate::projection::pieces::{GAP, GAP_SMALL, TEXT_LARGE, TEXT_SMALL, slots};
 use crate::projection::request::QuorumProgress;
 use crate::projection::typeset::Font;
-use crate::scene::{
-    Anchor, Area, CardTone, Hue, Label, Piece, Point, QuorumResult, Role, Shape, Subject,
-};
 use crate::text::page::odd_reads;
 use crate::text::page::{self, Texts, pieces as words, ranges, ring, shop};
 use crate::time::SimTime;

@@ -5,13 +5,13 @@ use super::band::hash;
 use super::outside::{Outside, Reach};
 use super::placement::shorter_way;
 use super::track::{Stop, Track};
+use crate::depiction::{Anchor, Area, Label, Point, Role, Size};
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{PointF, sine_cosine, tenths};
 use crate::projection::pieces::cart_stack::Block;
 use crate::projection::pieces::{TEXT, TEXT_SMALL};
 use crate::projection::ring::turn;
 use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Area, Label, Point, Role, Size};
 use crate::text::page::{self, ranges::short_number};
 
 /// If a ring has at most this many positions, every one of them is labeled.

@@ -5,12 +5,12 @@ use super::geometry::Geometry;
 use super::outside::{Outside, Reach};
 use super::placement::{Gap, KEY_DOT, clockwise};
 use super::track::{BEAD, Form, Stop, Track};
+use crate::depiction::{Anchor, ArcPart, Area, Drawing, Hue, Label, PowerButton, Role, Size};
 use crate::projection::layout::tenths;
 use crate::projection::pieces::cart_stack::Block;
 use crate::projection::pieces::disc::{HALO, circle};
 use crate::projection::pieces::{GAP_SMALL, TEXT, TEXT_SMALL};
 use crate::projection::views::sheet::{add, add_dot};
-use crate::scene::{Anchor, ArcPart, Area, Drawing, Hue, Label, PowerButton, Role, Size};
 use crate::text::page::ring as words;
 use std::f64::consts::TAU;
 

@@ -2,10 +2,10 @@
 //! slides along the ring.
 
 use super::geometry::Geometry;
+use crate::depiction::{Area, Point, Size};
 use crate::projection::layout::{PointF, tenths};
 use crate::projection::pieces::cart_stack::{Block, Flank, Spot};
 use crate::projection::pieces::{GAP, GAP_SMALL};
-use crate::scene::{Area, Point, Size};
 
 /// The length of each step by which a cart stack slides along the ring in search of a free spot, in unscaled CSS pixels.
 const STEP: f64 = 5.0;

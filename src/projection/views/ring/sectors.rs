@@ -3,12 +3,12 @@
 
 use super::geometry::Geometry;
 use super::placement::{Placement, clockwise};
+use crate::depiction::{Area, CutLine, GroupArea, PartitionTag, Point};
 use crate::projection::facts::RingFacts;
 use crate::projection::layout::PointF;
 use crate::projection::partition::{arrow, clip, dashes, ground, tag, tag_sizes};
 use crate::projection::pieces::GAP_SMALL;
 use crate::projection::route::Route;
-use crate::scene::{Area, CutLine, GroupArea, PartitionTag, Point};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Border {

@@ -7,13 +7,15 @@ use super::magnified::Rest;
 use super::placement::{FULL_DISCS_MAX, KEY_DOT, clockwise, shorter_way, spread};
 use super::walk::Walk;
 use crate::checked::truncate;
+use crate::depiction::{
+    ArcPart, Area, Drawing, Hue, Label, Mark, PowerButton, Role, Spot, SpotTarget,
+};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::{RingFacts, ShopFacts, Tokens};
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::pieces::disc::{circle, name};
 use crate::projection::ring::{color, turn};
 use crate::projection::views::sheet::{add, add_dot, island, line, polyline};
-use crate::scene::{ArcPart, Area, Drawing, Hue, Label, Mark, PowerButton, Role, Spot, SpotTarget};
 use std::f64::consts::TAU;
 
 /// The radius of a bead, in unscaled CSS pixels.

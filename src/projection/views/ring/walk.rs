@@ -1,9 +1,9 @@
 //! Finds the tokens that the key's walk meets. Angles are in turns, clockwise from the top.
 
 use crate::checked::saturate;
+use crate::depiction::ArcPart;
 use crate::projection::facts::RingFacts;
 use crate::projection::ring::turn;
-use crate::scene::ArcPart;
 
 #[derive(Debug, Default)]
 pub(super) struct Walk {

@@ -7,6 +7,7 @@ use super::painter::Painter;
 use super::spacing::STEP;
 use super::window::overlaps;
 use crate::checked::saturate;
+use crate::depiction::{Hue, Omit, Role, SequenceArrow, Shape, polyline};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
 use crate::projection::curve::bezier;
@@ -16,7 +17,6 @@ use crate::projection::pieces::arrow::{CROSS, cross};
 use crate::projection::route::Route;
 use crate::projection::views::sheet::{Slot, add_dot};
 use crate::projection::why::end;
-use crate::scene::{Hue, Omit, Role, SequenceArrow, Shape, polyline};
 use crate::sim::flight::Loss;
 use crate::sort::Sorted;
 

@@ -4,10 +4,10 @@ use super::labels::{LARGE, ROWS_MAX};
 use super::lanes::BAND;
 use super::painter::Painter;
 use super::window::overlaps;
+use crate::depiction::{End, Hue, NodeState, Role, SequenceBand};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::key_trace::{Custody, Held, Holding};
 use crate::projection::views::sheet::{Slot, Style};
-use crate::scene::{End, Hue, NodeState, Role, SequenceBand};
 use crate::text::log;
 
 const CORNER: f64 = 5.0;

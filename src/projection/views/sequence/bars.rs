@@ -6,6 +6,7 @@ use super::lanes::BAR;
 use super::painter::Painter;
 use super::spacing::OVERHANG;
 use super::window::overlaps;
+use crate::depiction::{CardTone, Hue, Mark, QuorumResult, Role};
 use crate::dynamo::ids::Endpoint;
 use crate::projection::facts::key_trace::Call;
 use crate::projection::pieces::slots::{self, Slots, Tally};
@@ -13,7 +14,6 @@ use crate::projection::request::{Condition, QuorumProgress, RequestView};
 use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{Slot, Style};
 use crate::projection::why::end;
-use crate::scene::{CardTone, Hue, Mark, QuorumResult, Role};
 use crate::text::log;
 use crate::text::page::sequence as words;
 

@@ -7,6 +7,7 @@ use super::painter::{LINE, Painter};
 use super::spacing::OVERHANG;
 use super::window::overlaps;
 use crate::check::findings::Finding;
+use crate::depiction::{Hue, QuorumResult, Role};
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::precedence::replaces;
@@ -14,7 +15,6 @@ use crate::dynamo::version::Version;
 use crate::projection::facts::key_trace::Call;
 use crate::projection::views::sheet::{Slot, Style};
 use crate::projection::why::end;
-use crate::scene::{Hue, QuorumResult, Role};
 use crate::text::page::sequence as words;
 
 /// Returns a caption's width. Neighboring parts share the padding between them.

@@ -3,11 +3,11 @@
 
 use super::context::DiagramContext;
 use super::labels::Label;
+use crate::depiction::{Extras, NodeState, Omissions, Omit, Purpose};
 use crate::dynamo::message::{Message, MessageKind, MessageRole, RequestBody};
 use crate::projection::facts::key_trace::{Holding, KeyTrace, ToldFlight};
 use crate::projection::layout::Layout;
 use crate::projection::views::ViewMoment;
-use crate::scene::{Extras, NodeState, Omissions, Omit, Purpose};
 use crate::text::page::sequence::{Incident, NO_COPY};
 
 /// The part of the sequence diagram that a lesson's step shows. It has only the properties that affect the diagram's

@@ -4,6 +4,10 @@
 use super::labels::{LARGE, SMALL, WORD_GAP, width};
 use super::lanes::{Lanes, center_of};
 use super::painter::LINE;
+use crate::depiction::{
+    Anchor, Area, ClientGlyph, Drawing, End, Mark, Piece, Point, PowerButton, Role, StagePieces,
+    Subject,
+};
 use crate::projection::facts::{ClientRow, Facts, NodeRow};
 use crate::projection::layout::{Layout, MARGIN};
 use crate::projection::partition::Split;
@@ -12,10 +16,6 @@ use crate::projection::pieces::{client, disc};
 use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::Style;
 use crate::projection::ways::Arcs;
-use crate::scene::{
-    Anchor, Area, ClientGlyph, Drawing, End, Mark, Piece, Point, PowerButton, Role, StagePieces,
-    Subject,
-};
 use crate::sim::traffic::FIRST_SHOPPER;
 use crate::text::page::{sequence as words, shop};
 use crate::text::short_names::ShortNames;

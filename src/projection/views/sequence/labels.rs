@@ -2,6 +2,7 @@
 
 use super::context::DiagramContext;
 use crate::check::why::returned_items;
+use crate::depiction::{HeldValue, Hue, NodeState, Omit, Order, QuorumResult, RequestKind};
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
@@ -14,7 +15,6 @@ use crate::projection::trace_index::Subject;
 use crate::projection::typeset::Font;
 use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{NAME, NOTE, Style};
-use crate::scene::{HeldValue, Hue, NodeState, Omit, Order, QuorumResult, RequestKind};
 use crate::sim::command::Seed;
 use crate::sim::ledger::OpRecord;
 use crate::text::page::sequence::Incident;

@@ -1,8 +1,8 @@
 //! Orders the lanes so that each side of every partition lies together. A partition is then one line.
 
+use crate::depiction::End;
 use crate::projection::facts::key_trace::Partition;
 use crate::projection::why::end;
-use crate::scene::End;
 use std::collections::BTreeSet;
 
 /// The most groups of lanes that are searched for an order. The search tries each subset of them at most once.

@@ -3,11 +3,11 @@
 use super::context::DiagramContext;
 use super::labels::{PADDING, SMALL, width};
 use super::painter::{LINE, Painter};
+use crate::depiction::{Anchor, Hue, Purpose, Role, StageAction};
 use crate::projection::facts::key_trace::{Column, Entry};
 use crate::projection::pieces::disc::TARGET;
 use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{Slot, Style};
-use crate::scene::{Anchor, Hue, Purpose, Role, StageAction};
 use crate::text::page::sequence::{self as words, remarks};
 
 /// The width of the zigzag that marks a break in time.

@@ -5,11 +5,11 @@ use super::labels::{PADDING, SMALL, width};
 use super::lanes::Lane;
 use super::painter::Painter;
 use super::window::overlaps;
+use crate::depiction::{Hue, Role};
 use crate::projection::facts::key_trace::Partition;
 use crate::projection::layout::{MARGIN, PointF};
 use crate::projection::partition::{Split, ground};
 use crate::projection::why::end;
-use crate::scene::{Hue, Role};
 
 /// A run of adjacent lanes that are on the same side of a partition.
 struct Stripe {

@@ -2,12 +2,12 @@
 
 use super::ViewMoment;
 use super::rounds::Transaction;
+use crate::depiction::Omit;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::paxos::{Phase, writer_of};
 use crate::projection::facts::stored::unfinished_on;
 use crate::projection::voters::voters;
-use crate::scene::Omit;
 use crate::text::page::conditions as words;
 use crate::time::SimDuration;
 

@@ -6,6 +6,8 @@ use super::ViewMoment;
 use super::caption::{client_of, result};
 use super::rounds::{LEAD, Round, Transaction};
 use crate::checked::narrow;
+use crate::depiction::conditions::CrashAt;
+use crate::depiction::{Anchor, Hue, Role, StageAction};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::paxos::Phase;
@@ -14,8 +16,6 @@ use crate::projection::pieces::disc;
 use crate::projection::pieces::slots::{self, Tally};
 use crate::projection::trace_index::End;
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
-use crate::scene::conditions::CrashAt;
-use crate::scene::{Anchor, Hue, Role, StageAction};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
@@ -183,7 +183,7 @@ fn padding(width: f64) -> f64 {
 }
 
 const fn hue_of(is_second: bool) -> Hue {
-    if is_second { Hue::Version(crate::scene::VersionLetter(1)) } else { Hue::Accent }
+    if is_second { Hue::Version(crate::depiction::VersionLetter(1)) } else { Hue::Accent }
 }
 
 impl Painter<'_, '_> {

@@ -3,9 +3,9 @@
 
 use super::graph::Graph;
 use super::pins::{self, Pin};
+use crate::depiction::{Hue, Role};
 use crate::projection::facts::Reading;
 use crate::projection::views::sheet::{Sheet, Slot};
-use crate::scene::{Hue, Role};
 use crate::text::page::version_view::PIN_LENGTHS;
 
 const STROKE: f64 = 2.0;

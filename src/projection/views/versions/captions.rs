@@ -3,9 +3,9 @@
 use super::family::Family;
 use super::lineage::Lineage;
 use super::verdict;
+use crate::depiction::{Hue, Omit, Role};
 use crate::projection::pieces::TEXT_SMALL;
 use crate::projection::views::sheet::{NAME, Style};
-use crate::scene::{Hue, Omit, Role};
 use crate::text::page::version_view::{self as words, Fate};
 use crate::text::page::{is_setup, pieces};
 

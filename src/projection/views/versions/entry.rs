@@ -1,10 +1,10 @@
 //! One version in the Versions view: its clock, its fate and how it's labeled.
 
+use crate::depiction::Hue;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::version::Version;
 use crate::projection::trace_index::WrittenVersion;
 use crate::projection::views::sheet::{NOTE, Style};
-use crate::scene::Hue;
 use crate::text::log;
 use crate::text::page::version_view::Fate;
 

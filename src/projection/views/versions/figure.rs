@@ -4,12 +4,12 @@
 use super::entry::Entry;
 use super::family::Family;
 use super::lineage::Lineage;
+use crate::depiction::{Anchor, Hue, Role};
 use crate::projection::curve::bezier;
 use crate::projection::layout::PointF;
 use crate::projection::pieces::TEXT_LARGE;
 use crate::projection::pieces::cart::{Chip, ChipStyle};
 use crate::projection::views::sheet::{Sheet, Slot, Style};
-use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::version_view::{self as words, Fate};
 
 /// The widths at which a version's box wraps its lines, in the order to try them.

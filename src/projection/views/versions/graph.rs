@@ -7,13 +7,13 @@ use super::entry::Entry;
 use super::family::{Family, read_by};
 use super::lineage::Lineage;
 use super::{lanes, pins};
+use crate::depiction::{Anchor, Hue, Omit, Role};
 use crate::projection::curve::bezier;
 use crate::projection::facts::Reading;
 use crate::projection::layout::PointF;
 use crate::projection::pieces::cart::{CART_LINES_MAX, Chip, ChipStyle, Listing};
 use crate::projection::pieces::{TEXT, TEXT_LARGE, TEXT_SMALL};
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style};
-use crate::scene::{Anchor, Hue, Omit, Role};
 use crate::text::page::version_view::{self as words, Fate};
 
 const SHOWN_MAX: usize = 12;

@@ -7,12 +7,12 @@ mod tags;
 
 use super::ViewMoment;
 use crate::check::merging::{Updates, surviving};
+use crate::depiction::{Anchor, Drawing, Hue, Omit, Role};
 use crate::dynamo::crdt::{Crdt, DataType};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::{Facts, stored};
 use crate::projection::merging::Side;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
-use crate::scene::{Anchor, Drawing, Hue, Omit, Role};
 use crate::sim::names::Names;
 use crate::sort::Sorted;
 use crate::text::page::merging as words;

@@ -1,11 +1,11 @@
 //! Draws each client's context as a pin on each version that it covers. Sizes are in unscaled CSS pixels.
 
 use super::graph::Graph;
+use crate::depiction::{Anchor, Hue, Role};
 use crate::projection::facts::Reading;
 use crate::projection::pieces::TEXT_SMALL;
 use crate::projection::pieces::client::person;
 use crate::projection::views::sheet::{NAME, Sheet, Slot, Style};
-use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::version_view::{self as words, Knowledge};
 
 pub(super) const HEIGHT: f64 = 19.0;

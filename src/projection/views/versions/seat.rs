@@ -2,11 +2,11 @@
 
 use super::ViewMoment;
 use crate::checked::truncate;
+use crate::depiction::conditions::seat_number;
+use crate::depiction::{Anchor, Drawing, Hue, Role};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::version::Record;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
-use crate::scene::conditions::seat_number;
-use crate::scene::{Anchor, Drawing, Hue, Role};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::text::log;

@@ -4,13 +4,13 @@ use super::entry::Entry;
 use super::lineage::Lineage;
 use super::times::real_time_us;
 use crate::checked::truncate;
+use crate::depiction::{Anchor, Hue, Omit, Order, Role};
 use crate::dynamo::clock::Relation;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::version::Version;
 use crate::projection::facts::stored;
 use crate::projection::trace_index::WrittenVersion;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
-use crate::scene::{Anchor, Hue, Omit, Order, Role};
 use crate::text::page::version_view::{self as words, VersionRelation};
 use std::rc::Rc;
 

@@ -2,7 +2,7 @@
 
 use super::super::sheet::{Sheet, Slot, VALUE};
 use super::{LINE, Opening};
-use crate::scene::{Anchor, Hue, Role};
+use crate::depiction::{Anchor, Hue, Role};
 use crate::sim::traffic::Totals;
 use crate::text::page::visits as words;
 

@@ -3,7 +3,7 @@
 use super::super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use super::{LINE, Opening};
 use crate::checked::truncate;
-use crate::scene::{Anchor, Hue, Role};
+use crate::depiction::{Anchor, Hue, Role};
 use crate::sim::traffic::{LatencyGoal, Percentiles, Totals};
 use crate::text::page::visits as words;
 use crate::time::SimDuration;

@@ -1,7 +1,7 @@
 //! How evenly the tokens spread the keys.
 
 use super::{counted, fair_share_is, modulo, number};
-use crate::scene::Copies;
+use crate::depiction::Copies;
 
 /// The load on the busiest node.
 #[derive(Clone, Copy, Debug)]

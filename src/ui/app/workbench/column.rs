@@ -11,7 +11,7 @@ use crate::app::change::ChangePanel;
 use crate::app::other_systems;
 use crate::app::story::ClockChoice;
 use crate::app::story::Offered;
-use crate::scene::{Action, Knob, NodeState, Scene, StageView};
+use crate::depiction::{Action, Depiction, Knob, NodeState, StageView};
 use crate::text::page;
 use crate::ui::app::App;
 use crate::ui::components::{
@@ -47,11 +47,11 @@ pub(in crate::ui::app) enum Column {
 }
 
 impl App {
-    pub(in crate::ui::app) fn column(&self, scene: &Scene) -> Column {
+    pub(in crate::ui::app) fn column(&self, depiction: &Depiction) -> Column {
         match self.model.run().panel() {
             _ if self.model.run().overlays().why().is_some() => Column::Why,
-            _ if scene.message.is_some() => Column::Message,
-            _ if scene.node.is_some() => Column::Node,
+            _ if depiction.message.is_some() => Column::Message,
+            _ if depiction.node.is_some() => Column::Node,
             Panel::Client(_) => Column::Client,
             Panel::Rules => Column::Setup,
             Panel::Network => Column::Actions,
@@ -74,9 +74,9 @@ impl App {
         }
     }
 
-    pub(super) fn side(&self, scene: &Scene, column: Column) -> Html {
+    pub(super) fn side(&self, depiction: &Depiction, column: Column) -> Html {
         let content = match column {
-            Column::Steps => self.steps(scene),
+            Column::Steps => self.steps(depiction),
             Column::Text => self
                 .model
                 .run()
@@ -91,19 +91,19 @@ impl App {
                 .why()
                 .map(|panel| html! { <WhyCard {panel} /> })
                 .unwrap_or_default(),
-            Column::Message => html! { <MessageInspector panel={scene.message.clone()} /> },
+            Column::Message => html! { <MessageInspector panel={depiction.message.clone()} /> },
             Column::Node => html! {
-                <NodeInspector panel={scene.node.clone()} prompts={scene.node.as_ref().map(|node| self.model.run().prompts(node.id)).unwrap_or_default()}
-                    is_partitioned={scene.stage.is_partitioned} presents={self.presents} on_close={&self.callbacks.on_node_close} />
+                <NodeInspector panel={depiction.node.clone()} prompts={depiction.node.as_ref().map(|node| self.model.run().prompts(node.id)).unwrap_or_default()}
+                    is_partitioned={depiction.stage.is_partitioned} presents={self.presents} on_close={&self.callbacks.on_node_close} />
             },
-            Column::Client => self.client_panel(scene),
+            Column::Client => self.client_panel(depiction),
             Column::Setup => self.setup(),
-            Column::Actions => self.actions(scene),
+            Column::Actions => self.actions(depiction),
             Column::Compare => html! { <CompareCard panel={ComparePanel::of(self.model.run())} /> },
             Column::Risks => html! {
                 <Risks panel={self.model.risk_panel().cloned().unwrap_or_default()} shown={self.model.shown_risk()}
                     way_back={self.way_back_from_example().filter(|_| self.bar_form() == BarForm::Phone)}>
-                    if self.bar_form() == BarForm::Desk { <Classics panel={scene.quorum.clone()} /> }
+                    if self.bar_form() == BarForm::Desk { <Classics panel={depiction.quorum.clone()} /> }
                 </Risks>
             },
             Column::OwnRing => html! { <OwnRing card={self.model.own_ring()} /> },
@@ -113,9 +113,9 @@ impl App {
                 .own_history()
                 .map(|form| html! { <OwnHistory form={form.clone()} /> })
                 .unwrap_or_default(),
-            Column::Request => html! { <RequestCard panel={scene.request.clone()} /> },
-            Column::Key => html! { <ReplicasCard panel={scene.replicas.clone()} /> },
-            Column::Log => self.event_log(scene),
+            Column::Request => html! { <RequestCard panel={depiction.request.clone()} /> },
+            Column::Key => html! { <ReplicasCard panel={depiction.replicas.clone()} /> },
+            Column::Log => self.event_log(depiction),
         };
         let has_steps = !self.presents || self.unfolded.has(Fold::Details);
         let exit = match column {
@@ -140,22 +140,22 @@ impl App {
     }
 
     /// Renders the list of steps, with the view's own controls above it.
-    fn steps(&self, scene: &Scene) -> Html {
-        let places = &scene.stage.drawing.place_buttons;
-        let offers_own_history = scene.stage.view == StageView::History && !self.presents;
+    fn steps(&self, depiction: &Depiction) -> Html {
+        let places = &depiction.stage.drawing.place_buttons;
+        let offers_own_history = depiction.stage.view == StageView::History && !self.presents;
         let callbacks = &self.callbacks;
         html! {
             <>
                 <div class="cards">{ for offers_own_history.then(|| own_history_button(&callbacks.link)) }</div>
-                <div class="cards">{ for Self::shows_keys(scene).then(|| self.view_card(scene)) }</div>
+                <div class="cards">{ for Self::shows_keys(depiction).then(|| self.view_card(depiction)) }</div>
                 <div class="cards">{ for (!places.is_empty()).then(|| html! { <PlacesCard buttons={places.clone()} /> }) }</div>
-                <div class="cards">{ for self.shop_card(scene) }</div>
+                <div class="cards">{ for self.shop_card(depiction) }</div>
                 // A shopper's request has no row.
-                <div class="cards">{ for WatchedVisit::of(self.model.run()).map(|_| html! { <RequestCard panel={scene.request.clone()} /> }) }</div>
-                <div class="cards">{ for (!self.presents).then(|| html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> }) }</div>
+                <div class="cards">{ for WatchedVisit::of(self.model.run()).map(|_| html! { <RequestCard panel={depiction.request.clone()} /> }) }</div>
+                <div class="cards">{ for (!self.presents).then(|| html! { <WaitingList flights={depiction.stage.flights.clone()} holds_all={depiction.network.is_yours} /> }) }</div>
                 <div class="cards">{ for self.model.document().edited_part().map(|title| html! { <EditedPart {title} /> }) }</div>
                 <Steps list={self.model.run().outline().step_list()} setup={self.model.run().outline().setup_panel()} on_panel={&callbacks.on_panel} on_point={&callbacks.on_point} />
-                <div class="cards">{ for self.invitation_to_change(scene) }</div>
+                <div class="cards">{ for self.invitation_to_change(depiction) }</div>
             </>
         }
     }
@@ -168,39 +168,39 @@ impl App {
         html! { <Setup {panel}>{ replay.unwrap_or_default() }</Setup> }
     }
 
-    fn actions(&self, scene: &Scene) -> Html {
+    fn actions(&self, depiction: &Depiction) -> Html {
         let offers = Vec::from_iter(
             Action::VARIANTS.iter().map(|it| (*it, Offered::of(self.model.run(), *it))),
         );
         html! {
             <Actions {offers} typed={self.model.run().outline().typed_steps().clone()} open={self.action} on_open={&self.callbacks.on_action} on_panel={&self.callbacks.on_panel}>
-                { self.action.map(|it| self.action_form(it, scene)).unwrap_or_default() }
+                { self.action.map(|it| self.action_form(it, depiction)).unwrap_or_default() }
             </Actions>
         }
     }
 
-    fn action_form(&self, action: Action, scene: &Scene) -> Html {
+    fn action_form(&self, action: Action, depiction: &Depiction) -> Html {
         let callbacks = &self.callbacks;
         match action {
             Action::Restore => {
-                let down = scene.stage.nodes.iter().filter(|it| it.state == NodeState::Down);
+                let down = depiction.stage.nodes.iter().filter(|it| it.state == NodeState::Down);
                 down.map(|node| html! { <div key={node.id}><b translate="no">{ node.name.clone() }</b><DiskRestore node={node.id} /></div> }).collect()
             }
             Action::AskClass => html! { <AskClass form={self.model.run().outline().ask_form()} /> },
             Action::Clock => html! { <ClockForm clocks={ClockChoice::all(self.model.run())} /> },
             Action::Partition => {
-                html! { <PartitionCard panel={scene.partition.clone()} draft={self.partition_draft.clone()} on_draft={&callbacks.on_partition_draft} /> }
+                html! { <PartitionCard panel={depiction.partition.clone()} draft={self.partition_draft.clone()} on_draft={&callbacks.on_partition_draft} /> }
             }
-            Action::Link | Action::Network if scene.network.weathers.is_empty() => {
+            Action::Link | Action::Network if depiction.network.weathers.is_empty() => {
                 html! { <p class="steps-note">{ page::labels::MANUAL_NETWORK }</p> }
             }
             Action::Link => {
-                html! { <LinkRules panel={scene.network.clone()} draft={self.link_draft.clone()} on_draft={&callbacks.on_link_draft} /> }
+                html! { <LinkRules panel={depiction.network.clone()} draft={self.link_draft.clone()} on_draft={&callbacks.on_link_draft} /> }
             }
             Action::Network => {
-                html! { <><NetworkPresets panel={scene.network.clone()} /><Delays panel={scene.network.clone()} /></> }
+                html! { <><NetworkPresets panel={depiction.network.clone()} /><Delays panel={depiction.network.clone()} /></> }
             }
-            Action::Messages => Self::flight_list(scene),
+            Action::Messages => Self::flight_list(depiction),
             Action::Rule => {
                 let knobs = Vec::from_iter(Knob::ALL.iter().copied().filter(|it| !it.is_fixed()));
                 html! { <><p class="steps-note">{ page::actions::FROM_NOW_ON }</p><KnobList panel={self.model.system()} {knobs} /></> }
@@ -209,36 +209,36 @@ impl App {
         }
     }
 
-    fn invitation_to_change(&self, scene: &Scene) -> Option<Html> {
-        scene.stage.sequence.as_ref().filter(|it| !it.arrows.is_empty() && !self.presents)?;
+    fn invitation_to_change(&self, depiction: &Depiction) -> Option<Html> {
+        depiction.stage.sequence.as_ref().filter(|it| !it.arrows.is_empty() && !self.presents)?;
         ChangePanel::of(self.model.run())?;
         Some(html! { <p class="change-invitation">{ page::change::INVITATION }</p> })
     }
 
-    fn view_card(&self, scene: &Scene) -> Html {
+    fn view_card(&self, depiction: &Depiction) -> Html {
         let panel = KeysPanel::of(self.model.run());
-        let Some(trees) = scene.stage.drawing.trees.clone() else {
+        let Some(trees) = depiction.stage.drawing.trees.clone() else {
             return html! { <KeysCard {panel} /> };
         };
         let shape =
             self.model.system().knobs.iter().find(|row| row.knob == Knob::MerkleTree).cloned();
-        let left = scene.stage.nodes.get(usize::from(trees.pair[0]));
+        let left = depiction.stage.nodes.get(usize::from(trees.pair[0]));
         html! {
-            <RepairCard {trees} nodes={scene.coordinators.clone()} {shape} filled={panel.filled}
-                can_compare={left.is_some_and(|node| node.state == NodeState::Up)} has_client={!scene.clients.is_empty()} />
+            <RepairCard {trees} nodes={depiction.coordinators.clone()} {shape} filled={panel.filled}
+                can_compare={left.is_some_and(|node| node.state == NodeState::Up)} has_client={!depiction.clients.is_empty()} />
         }
     }
 
-    fn shop_card(&self, scene: &Scene) -> Option<Html> {
-        if Self::shows_load(scene) {
+    fn shop_card(&self, depiction: &Depiction) -> Option<Html> {
+        if Self::shows_load(depiction) {
             return Some(html! {
                 <LoadCard panel={LoadPanel::of(self.model.run())}>
                     <ReplayOn presets={other_systems(self.model.run())} in_shop=true />
-                    { for scene.strip.as_ref().map(|strip| html! { <WatchButton worst={strip.worst} /> }) }
+                    { for depiction.strip.as_ref().map(|strip| html! { <WatchButton worst={strip.worst} /> }) }
                 </LoadCard>
             });
         }
-        let worst = scene.strip.as_ref()?.worst;
+        let worst = depiction.strip.as_ref()?.worst;
         Some(html! {
             <ShopCard panel={ShopPanel::of(self.model.run())}>
                 <CompareButton />

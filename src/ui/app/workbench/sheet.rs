@@ -3,7 +3,7 @@
 
 use crate::app::story::TextMsg;
 use crate::app::{Panel, ViewMsg};
-use crate::scene::Scene;
+use crate::depiction::Depiction;
 use crate::text::page::{controls as words, steps};
 use crate::ui::app::App;
 use crate::ui::browser;
@@ -17,19 +17,19 @@ const TOGGLE: &str = "sheet-toggle";
 impl App {
     /// Returns true if a phone's bottom sheet can be folded. It can't while it holds the controls of a lecture scene or of
     /// the current view.
-    fn can_fold(&self, scene: &Scene) -> bool {
+    fn can_fold(&self, depiction: &Depiction) -> bool {
         let has_own_controls = self.model.is_in_demo()
-            || Self::shows_keys(scene)
-            || Self::shows_load(scene)
-            || scene.strip.is_some();
+            || Self::shows_keys(depiction)
+            || Self::shows_load(depiction)
+            || depiction.strip.is_some();
         self.screen.is_phone && !self.presents && !has_own_controls
     }
 
-    pub(super) fn is_folded(&self, scene: &Scene) -> bool {
+    pub(super) fn is_folded(&self, depiction: &Depiction) -> bool {
         let needs_room = self.unfolded.has(Fold::Sheet)
             || self.unfolded.has(Fold::Timeline)
-            || self.column(scene) != super::Column::Steps;
-        self.can_fold(scene) && self.model.run().panel() == Panel::Home && !needs_room
+            || self.column(depiction) != super::Column::Steps;
+        self.can_fold(depiction) && self.model.run().panel() == Panel::Home && !needs_room
     }
 
     pub(super) fn unfold_button(&self) -> Html {
@@ -43,8 +43,8 @@ impl App {
         }
     }
 
-    pub(super) fn fold_button(&self, scene: &Scene) -> Option<Html> {
-        (self.can_fold(scene) && !self.is_folded(scene)).then(|| html! {
+    pub(super) fn fold_button(&self, depiction: &Depiction) -> Option<Html> {
+        (self.can_fold(depiction) && !self.is_folded(depiction)).then(|| html! {
             <button id={TOGGLE} class="icon-button sheet-less" aria-expanded="true" aria-label={words::LESS}
                 data-testid="sheet-less" onclick={self.callbacks.on_fold.reform(|_| Fold::Sheet)}>{ icon(Icon::Later) }</button>
         })
@@ -52,7 +52,7 @@ impl App {
 
     /// Unfolds the bottom sheet on a phone. If it's already unfolded, closes everything that keeps it open.
     pub(in crate::ui::app) fn toggle_sheet(&mut self, context: &Context<Self>) {
-        let was_folded = self.is_folded(&self.model.scene());
+        let was_folded = self.is_folded(&self.model.depiction());
         self.unfolded.set(Fold::Sheet, was_folded);
         if !was_folded {
             self.unfolded.set(Fold::Timeline, false);

@@ -3,7 +3,7 @@
 use super::target::CoordinatorChoice;
 use super::{cart, condition, handle, merging, number, put_and_get, siblings};
 use crate::app::{DataType, Draft, Panel};
-use crate::scene::{ClientPanel, NodeName, ValueKind};
+use crate::depiction::{ClientPanel, NodeName, ValueKind};
 use crate::text::page::{self, controls as words, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::BarForm;

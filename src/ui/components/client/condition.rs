@@ -2,8 +2,8 @@
 
 use super::{AskButton, handle};
 use crate::app::{ClientMsg, ClusterMsg, Draft, MoveWord, Msg};
-use crate::scene::conditions::ConditionPanel;
-use crate::scene::{ClientPanel, Knob};
+use crate::depiction::conditions::ConditionPanel;
+use crate::depiction::{ClientPanel, Knob};
 use crate::text::page::conditions as words;
 use crate::ui::components::switch::Switch;
 use crate::ui::link::AppLink;

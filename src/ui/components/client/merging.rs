@@ -3,7 +3,7 @@
 use super::ask::AskButton;
 use super::handle;
 use crate::app::{ClientMsg, DataType, Draft, MoveWord, Msg, UpdateMsg, usual_item};
-use crate::scene::ClientPanel;
+use crate::depiction::ClientPanel;
 use crate::text::page::{self, labels, merging as words};
 use crate::ui::browser;
 use crate::ui::components::choice::{Choice, SelectOption};

@@ -2,7 +2,7 @@
 
 use super::handle;
 use crate::app::{ClientMsg, Draft, MergeChoice, MoveWord, Msg, UpdateMsg};
-use crate::scene::{ClientPanel, Sibling};
+use crate::depiction::{ClientPanel, Sibling};
 use crate::text::page::{self, labels};
 use crate::text::values::controls as words;
 use crate::ui::components::clock::sibling_text;

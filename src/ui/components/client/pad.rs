@@ -2,7 +2,7 @@
 
 use super::{handle, merging, number};
 use crate::app::{ClientMsg, Draft, MergeChoice, Msg};
-use crate::scene::{ClientPanel, NodeName, Pad, PadButton, ValueKind};
+use crate::depiction::{ClientPanel, NodeName, Pad, PadButton, ValueKind};
 use crate::text::page::{self, conditions, labels, lesson, workbench};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 
 use super::{handle, number};
 use crate::app::{ClientMsg, Draft, MergeChoice, MoveWord, Msg};
-use crate::scene::{ClientPanel, Replaces, Sibling, ValueKind};
+use crate::depiction::{ClientPanel, Replaces, Sibling, ValueKind};
 use crate::text::page::{self, labels};
 use crate::text::values::controls as words;
 use crate::ui::components::clock::{VersionChip, sibling_text};

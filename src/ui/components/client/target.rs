@@ -2,7 +2,7 @@
 
 use super::handle;
 use crate::app::{ClientMsg, Msg};
-use crate::scene::NodeName;
+use crate::depiction::NodeName;
 use crate::text::page::{labels, workbench};
 use crate::ui::browser;
 use crate::ui::components::choice::{Choice, SelectOption};

@@ -5,7 +5,7 @@ use super::{Working, gradebook, head, save, tool_head};
 use crate::app::homework::{
     Grading, HomeworkMsg, MarkedPart, MarkedRow, Marking, Origin, TeachingPage,
 };
-use crate::scene::ReviewRow;
+use crate::depiction::ReviewRow;
 use crate::text::page::{self, homework, marks as words};
 use crate::ui::browser;
 use crate::ui::link::AppLink;

@@ -3,7 +3,7 @@
 use crate::app::homework::entry::{self, Entry};
 use crate::app::homework::problem::{ProblemPage, ProblemStage};
 use crate::app::homework::{Answer, Blank, Given, HomeworkMsg};
-use crate::scene::ReviewRow;
+use crate::depiction::ReviewRow;
 use crate::sort::Gather;
 use crate::text::page::{homework, lesson, problem as words};
 use crate::ui::attributes::aria_bool;

@@ -6,7 +6,7 @@ use crate::app::homework::{
     Assignment, HomeworkForm, HomeworkMsg, PRACTICE_QUESTIONS_MAX, TeachingPage,
 };
 use crate::app::{Listed, TeachMsg};
-use crate::scene::PracticeKind;
+use crate::depiction::PracticeKind;
 use crate::text::page::{self, homework as words, practice};
 use crate::ui::browser;
 use crate::ui::link::AppLink;

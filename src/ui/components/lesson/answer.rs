@@ -3,7 +3,7 @@
 use super::super::icons::{Icon, icon};
 use crate::app::LessonMsg;
 use crate::app::homework::entry;
-use crate::scene::{AnswerForm, AnswerOption, CounterField, NodeChoice};
+use crate::depiction::{AnswerForm, AnswerOption, CounterField, NodeChoice};
 use crate::text::page::{self, lesson as words};
 use crate::ui::attributes::{aria_bool, color_class};
 use crate::ui::browser;

@@ -2,7 +2,7 @@
 //! **Cut off**, that leaves the clients connected.
 
 use crate::app::{ClusterMsg, MoveWord};
-use crate::scene::{End, NodeName};
+use crate::depiction::{End, NodeName};
 use crate::text::page::{labels, lesson as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::use_link;

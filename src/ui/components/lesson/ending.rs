@@ -1,7 +1,7 @@
 //! The end of a lesson: the score, the next lesson and the receipt button.
 
 use crate::app::LessonMsg;
-use crate::scene::LessonEnd;
+use crate::depiction::LessonEnd;
 use crate::text::page::lesson as words;
 use crate::ui::link::AppLink;
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use super::practice;
 
 use crate::app::LessonMsg;
 use crate::app::homework::TeachingPage;
-use crate::scene::{LessonList, LessonProgress, LessonRow};
+use crate::depiction::{LessonList, LessonProgress, LessonRow};
 use crate::text::page::{lesson as words, lesson_list as list_words};
 use crate::ui::browser::{self, address_of};
 use crate::ui::components::icons::{Icon, icon};

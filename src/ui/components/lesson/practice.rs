@@ -1,7 +1,7 @@
 //! Practice: its entry in the lesson list, and the head of a question's card.
 
 use crate::app::{LessonMsg, PracticeMsg};
-use crate::scene::{PracticeCard, PracticeKind};
+use crate::depiction::{PracticeCard, PracticeKind};
 use crate::text::page::practice as words;
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::choice::{Choice, SelectOption};

@@ -1,7 +1,7 @@
 //! A lesson's progress bar. Its dashes are too small for a finger, so the whole bar opens one menu of steps.
 
 use crate::app::{LessonMsg, StepsMsg};
-use crate::scene::{LessonCard, LessonPart};
+use crate::depiction::{LessonCard, LessonPart};
 use crate::text::page::lesson as words;
 use crate::ui::browser;
 use crate::ui::link::AppLink;

@@ -2,7 +2,7 @@
 
 use super::LessonTool;
 use crate::app::{BranchMsg, LessonMsg, TimeMsg};
-use crate::scene::{Onward, PuzzleCard};
+use crate::depiction::{Onward, PuzzleCard};
 use crate::text::page::{labels, lesson as words};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;

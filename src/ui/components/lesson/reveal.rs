@@ -1,7 +1,7 @@
 //! Compares the learner's prediction with the actual result.
 
 use crate::app::LessonMsg;
-use crate::scene::{HandsRow, Reveal};
+use crate::depiction::{HandsRow, Reveal};
 use crate::text::page::{lesson as words, practice};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::WHY_BUTTON;

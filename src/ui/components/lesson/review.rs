@@ -1,6 +1,6 @@
 //! Shows a receipt's score and answers.
 
-use crate::scene::{LessonReview, ReviewRow};
+use crate::depiction::{LessonReview, ReviewRow};
 use crate::text::page::lesson as words;
 use yew::prelude::*;
 

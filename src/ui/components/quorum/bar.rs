@@ -2,7 +2,7 @@
 
 use super::{answer_stepper, copies_stepper, fixed, is_w_or_r, named_levels, sloppy_switch};
 use crate::app::{ClusterMsg, Panel};
-use crate::scene::{Classic, CountRow, QuorumCount, QuorumPanel};
+use crate::depiction::{Classic, CountRow, QuorumCount, QuorumPanel};
 use crate::text::page::{self, controls as words, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::BarForm;

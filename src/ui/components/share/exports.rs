@@ -6,10 +6,10 @@ use crate::app::{
     ExportChoice, ExportKind, ExportMsg, ExportPreview, ExportSettings, ExportedFile, FileMsg, Msg,
     NeededWidth,
 };
+use crate::depiction::px;
 use crate::export::{
     Content, FORMATS, FigureFile, FigureWidth, Look, Rasterizer, Refusal, SeriesKind,
 };
-use crate::scene::px;
 use crate::text::page::{export, labels};
 use crate::time::SimTime;
 use crate::ui::components::choice::{Choice, SelectOption};

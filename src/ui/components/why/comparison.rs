@@ -1,7 +1,7 @@
 //! A run next to its fork, or next to its replay on another system: two stages on one clock, and a table of outcomes.
 
 use crate::app::{ReplayMsg, TimeMsg, WhyMsg};
-use crate::scene::{Comparison, OutcomeRow, SkippedStep, SystemReplay};
+use crate::depiction::{Comparison, OutcomeRow, SkippedStep, SystemReplay};
 use crate::text::page::{self, change, other_system, setup, workbench};
 use crate::text::why as words;
 use crate::time::SimTime;

@@ -3,7 +3,7 @@
 
 use super::{Arrows, place_on_stage, scroll_by};
 use crate::app::change::{ChangeMsg, Picked};
-use crate::scene::{Area, Point, Sequence, SequenceArrow, polyline, px};
+use crate::depiction::{Area, Point, Sequence, SequenceArrow, polyline, px};
 use crate::text::page::change as words;
 use crate::ui::attributes::{dot, translate};
 use crate::ui::hooks::use_escape;

@@ -2,7 +2,7 @@
 
 use super::CHOOSER;
 use crate::app::change::{ChangeMsg, Picked};
-use crate::scene::{Area, Point};
+use crate::depiction::{Area, Point};
 use crate::text::page::change as words;
 use crate::ui::link::use_link;
 use crate::ui::stage::node_button::over;

@@ -3,14 +3,14 @@
 use super::shape;
 use crate::app::tests::focus::{at_step, labels, played};
 use crate::app::{ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::scene::{End, SequenceArrow, Size};
+use crate::depiction::{End, SequenceArrow, Size};
 use crate::text::page::sequence::{self as words, Incident};
 
 const STAGES: [(i32, i32); 3] = [(3_900, 3_040), (3_600, 2_400), (9_300, 5_200)];
 
 /// Lists the texts whose nearest lane in the Sequence view is that of `owner`.
 fn written(model: &Model, owner: End) -> Vec<String> {
-    let sequence = model.scene().stage.sequence.clone().unwrap();
+    let sequence = model.depiction().stage.sequence.clone().unwrap();
     let lane = |y: i32| sequence.lanes.iter().min_by_key(|it| (it.1 - y).abs()).unwrap().0;
     let own = labels(model).into_iter().filter(|it| lane(it.area.middle().y) == owner);
     own.map(|it| it.text.to_string()).collect()
@@ -42,7 +42,7 @@ fn a_step_ends_with_its_requests_in_view_and_no_earlier() {
         let mut model = played(model);
         for (width, height) in STAGES {
             model.resize_stage(Size { width, height });
-            let stage = model.scene().stage.clone();
+            let stage = model.depiction().stage.clone();
             let (faults, hidden) = (shape::faults(&stage), stage.sequence.unwrap().offset_max);
             if !(has(&model, given) && has(&model, answer) && faults.is_empty() && hidden == 0) {
                 wrong.push(format!("{name} {step} at {width}: {faults:?}, {hidden} hidden"));
@@ -54,7 +54,7 @@ fn a_step_ends_with_its_requests_in_view_and_no_earlier() {
 
 #[test]
 fn each_counted_message_is_an_arrow() {
-    let arrows = |model: &Model| model.scene().stage.sequence.as_ref().unwrap().arrows.len();
+    let arrows = |model: &Model| model.depiction().stage.sequence.as_ref().unwrap().arrows.len();
     let model = at_step("any-node", 3);
     assert_eq!(arrows(&model), 0);
     assert_eq!(arrows(&played(model)), 6);
@@ -64,7 +64,7 @@ fn each_counted_message_is_an_arrow() {
 fn a_repair_is_named_only_once_it_is_taught() {
     let is_named = |model: &Model| {
         let note = words::incident(Incident::ReadRepair, model.history().world().names());
-        let story = model.scene().stage.sequence.as_ref().unwrap().story.clone();
+        let story = model.depiction().stage.sequence.as_ref().unwrap().story.clone();
         [written(model, End::Node(1)).contains(&note), story.iter().any(|it| it.1.contains(&note))]
     };
     let mut model = played(at_step("any-node", 4));
@@ -80,7 +80,7 @@ fn a_repair_is_named_only_once_it_is_taught() {
 fn no_other_arrow_runs_through_a_cross() {
     for (name, step) in [("one-leader", 6), ("any-node", 4), ("strong-consistency", 4)] {
         let arrows =
-            played(at_step(name, step)).scene().stage.sequence.as_ref().unwrap().arrows.clone();
+            played(at_step(name, step)).depiction().stage.sequence.as_ref().unwrap().arrows.clone();
         assert!(arrows.iter().any(|it| it.is_lost), "{name}");
         for lost in arrows.iter().filter(|it| it.is_lost) {
             for SequenceArrow { tail, head, .. } in arrows.iter().filter(|it| *it != lost) {

@@ -1,8 +1,8 @@
 //! Checks that on large screens the Sequence view fills the width, and drops detail and shrinks before it scrolls.
 
 use super::super::{KEY, play, shape, stage_of};
-use crate::projection::{SceneCache, Selection};
-use crate::scene::{Sequence, Size, StageNeeds, StageView};
+use crate::depiction::{Sequence, Size, StageNeeds, StageView};
+use crate::projection::{DepictionCache, Selection};
 use crate::sim::history::{Cursor, History};
 use crate::sim::trace::TraceKind;
 use serde_json::json;
@@ -24,7 +24,7 @@ fn puts(count: usize) -> History {
 }
 
 fn diagram(history: &History, selection: &Selection) -> Rc<Sequence> {
-    let stage = stage_of(&mut SceneCache::default(), history, selection);
+    let stage = stage_of(&mut DepictionCache::default(), history, selection);
     assert!(shape::faults(&stage).is_empty(), "{:?}", shape::faults(&stage));
     stage.sequence.unwrap()
 }
@@ -58,7 +58,7 @@ fn a_phone_shrinks_once_before_it_scrolls() {
 #[test]
 fn the_scale_stays_while_a_request_plays() {
     let (mut history, selection) = (puts(10), stage(1096, 676));
-    let (mut cache, mut zoom) = (SceneCache::default(), None);
+    let (mut cache, mut zoom) = (DepictionCache::default(), None);
     for step in 0..=history.edge().0 {
         history.seek(Cursor(step));
         let before =

@@ -2,8 +2,8 @@
 
 use super::super::{KEY, play, stage_of};
 use super::whole;
-use crate::projection::SceneCache;
-use crate::scene::{Label, Mark};
+use crate::depiction::{Label, Mark};
+use crate::projection::DepictionCache;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ fn labels(preset: &str, steps: &[Value]) -> Vec<Label> {
     let cluster = json!({"preset": preset, "nodes": 4});
     let clients = ["Alice", "Bob"];
     let file = json!({"version": 1, "cluster": cluster, "clients": clients, "script": script});
-    let stage = stage_of(&mut SceneCache::default(), &play(&file), &whole(KEY));
+    let stage = stage_of(&mut DepictionCache::default(), &play(&file), &whole(KEY));
     let text = |mark: &Mark| if let Mark::Text(label) = mark { Some(label.clone()) } else { None };
     stage.drawing.marks().filter_map(text).collect()
 }

@@ -2,10 +2,10 @@
 //! early is padded, and what goes on in the next row simply runs through the padding.
 
 use super::{Spacing, Track};
+use crate::depiction::End;
 use crate::projection::views::sequence::context::DiagramContext;
 use crate::projection::views::sequence::labels::{PADDING, SMALL, width};
 use crate::projection::views::sequence::window::overlaps;
-use crate::scene::End;
 
 /// The state of a [`Spacing`] just before a column at which a row may begin.
 struct Cut {

@@ -3,11 +3,11 @@
 use super::super::caption::client_of;
 use super::super::rounds::{LEAD, Round, Transaction, number};
 use super::{LINE, Painter, hue_of};
+use crate::depiction::conditions::seat_number;
+use crate::depiction::{Anchor, Hue, Role};
 use crate::dynamo::paxos::{Phase, writer_of};
 use crate::projection::facts::stored::unfinished_on;
 use crate::projection::views::sheet::{NAME, NOTE, Slot};
-use crate::scene::conditions::seat_number;
-use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::conditions::{self as words, AttemptEnd};
 use crate::text::page::seat;
 

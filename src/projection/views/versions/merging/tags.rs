@@ -2,11 +2,11 @@
 
 use super::{CONTRAST, Copies, LINE, REASON, heading, paragraph};
 use crate::checked::truncate;
+use crate::depiction::{Anchor, Hue, Role};
 use crate::dynamo::clock::Dot;
 use crate::dynamo::crdt::Crdt;
 use crate::projection::merging::{Decision, Fate, decisions, point};
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
-use crate::scene::{Anchor, Hue, Role};
 use crate::sort::Sorted;
 use crate::text::page::merging as words;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! The message inspector.
 
 use super::{ClockEntry, Sibling};
-use crate::scene::FlightLabel;
+use crate::depiction::FlightLabel;
 use crate::sim::flight::Loss;
 use crate::time::SimTime;
 use std::rc::Rc;

@@ -40,7 +40,7 @@ impl Beat {
 
 /// The text and highlights for one step (beat) of the first-minute intro.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FirstMinuteScene {
+pub struct FirstMinuteDepiction {
     pub beat: Beat,
     pub headline: Rc<str>,
     /// An explanation or instruction.

@@ -1,4 +1,4 @@
-//! The scene data specific to practice questions.
+//! The depiction data specific to practice questions.
 
 /// A topic of practice questions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,7 +1,7 @@
-//! A scene describes what to draw as plain values: shapes, positions and roles, but no colors. `projection`
-//! computes it, and equal scenes render identically.
+//! A depiction is all that one frame draws, as plain values: shapes, positions and roles, but no colors. `projection`
+//! computes it, and equal depictions render identically.
 //!
-//! Lengths and positions are integer tenths of a CSS pixel, so scenes are `Eq`. The stage is laid out at its
+//! Lengths and positions are integer tenths of a CSS pixel, so depictions are `Eq`. The stage is laid out at its
 //! displayed size rather than scaled to fit. SVG paths are the exception: they're ready-made strings in CSS
 //! pixels, with at most one decimal.
 
@@ -53,7 +53,7 @@ pub(crate) use compare::{SettingCell, SettingsTable, ShopperProblem};
 pub(crate) use css::{curved_line, polyline};
 pub use css::{point_attr, push_point, px};
 pub use drawing::{Anchor, Area, Label, Mark};
-pub use first_minute::{Beat, FirstMinuteScene};
+pub use first_minute::{Beat, FirstMinuteDepiction};
 pub(crate) use flights::*;
 pub(crate) use focus::{Extras, Focus, Purpose};
 pub(crate) use headline::Cure;
@@ -129,8 +129,8 @@ pub struct NodeName {
 
 /// Everything the page draws at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Scene {
-    /// The scene's simulated time.
+pub struct Depiction {
+    /// The depiction's simulated time.
     pub now: SimTime,
     /// The ring, nodes, clients and messages.
     pub stage: Stage,

@@ -4,7 +4,7 @@
 use super::{Area, CardTone, Mark};
 use std::rc::Rc;
 
-/// The purpose of a drawn shape or text, which decides its style. A scene stores the role as a string of CSS classes.
+/// The purpose of a drawn shape or text, which decides its style. A depiction stores the role as a string of CSS classes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::EnumString)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Role {

@@ -1,8 +1,8 @@
-//! Scene values, and a byte-exact snapshot of the exported stage.
+//! A depiction's values, and a byte-exact snapshot of the exported stage.
 
 use crate::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, update};
+use crate::depiction::{Depiction, FlightStatus, Point, QuorumVerdict};
 use crate::export::svg;
-use crate::scene::{FlightStatus, Point, QuorumVerdict, Scene};
 use crate::tests::it::clusters;
 use crate::tests::snapshot;
 use crate::time::SimTime;
@@ -15,8 +15,8 @@ fn a_hundred_nodes_do_not_break_the_picture() {
     for _ in 0..300 {
         update(&mut model, TimeMsg::Frame(16_667));
     }
-    assert_eq!(model.scene().stage.nodes.len(), 100);
-    assert!(svg(&model.scene()).ends_with("</svg>\n"));
+    assert_eq!(model.depiction().stage.nodes.len(), 100);
+    assert!(svg(&model.depiction()).ends_with("</svg>\n"));
 }
 
 #[test]
@@ -26,29 +26,29 @@ fn a_lost_message_leaves_a_cross_for_a_while() {
     for _ in 0..12 {
         update(&mut model, TimeMsg::Frame(16_667));
     }
-    let flight = model.scene().stage.flights[0].clone();
-    let place = model.scene().stage.places[0];
+    let flight = model.depiction().stage.flights[0].clone();
+    let place = model.depiction().stage.places[0];
     update(&mut model, Msg::Message(flight.id, MessageMsg::Drop));
-    let crosses = |scene: &Scene| -> Vec<Point> {
-        let flights = scene.stage.flights.iter().zip(scene.stage.places.iter());
+    let crosses = |depiction: &Depiction| -> Vec<Point> {
+        let flights = depiction.stage.flights.iter().zip(depiction.stage.places.iter());
         let lost = flights.filter(|(flight, _)| flight.status == FlightStatus::Lost);
         lost.map(|(_, place)| *place).collect()
     };
-    assert_eq!(crosses(&model.scene()), [place]);
+    assert_eq!(crosses(&model.depiction()), [place]);
     let dropped = model.position().now;
     while model.position().now < SimTime(dropped.as_us() + 14_000) {
         update(&mut model, TimeMsg::Frame(16_667));
-        assert_eq!(crosses(&model.scene()), [place]);
+        assert_eq!(crosses(&model.depiction()), [place]);
     }
     update(&mut model, TimeMsg::Frame(100_000));
     update(&mut model, TimeMsg::Frame(100_000));
-    assert!(crosses(&model.scene()).is_empty());
+    assert!(crosses(&model.depiction()).is_empty());
 }
 
 #[test]
 fn the_verdict_says_overlap_and_never_more() {
     let mut model = Model::new();
-    let verdict = |model: &Model| model.scene().quorum.verdict;
+    let verdict = |model: &Model| model.depiction().quorum.verdict;
     assert_eq!(verdict(&model), QuorumVerdict::SloppyOverlap { by: 1 });
     update(&mut model, ClusterMsg::SetSloppy(false));
     assert_eq!(verdict(&model), QuorumVerdict::Overlap { by: 1 });
@@ -67,7 +67,7 @@ fn the_exported_stage_is_known_to_the_byte() {
     while model.position().now < SimTime(72_000) {
         update(&mut model, TimeMsg::Frame(16_667));
     }
-    let found = svg(&model.scene());
+    let found = svg(&model.depiction());
     // The SVG depends on the wording, because labels are sized to fit their text.
     snapshot::file(snapshot::Kind::Wording, "it/stage.svg", &found);
 }

@@ -51,7 +51,7 @@ pub enum LessonProgress {
 
 /// The lesson in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LessonScene {
+pub struct LessonDepiction {
     pub card: Rc<LessonCard>,
     pub light: Spotlight,
     /// A caption that says how much time is being skipped, while fast-forwarding.

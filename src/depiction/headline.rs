@@ -26,13 +26,13 @@ pub(crate) enum Cure {
 /// The presenter's position in the prepared lecture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LectureCard {
-    /// Zero-based scene index.
+    /// Zero-based depiction index.
     pub number: usize,
-    /// A text that tells the audience what to watch for. It's shown until the scene starts.
+    /// A text that tells the audience what to watch for. It's shown until the depiction starts.
     pub watch: Option<Rc<str>>,
     /// The label of the button that plays the next part of the scene. `None` if the scene is over or the run was changed.
     pub cue: Option<&'static str>,
-    /// Whether the scene played to the end without changes.
+    /// Whether the depiction played to the end without changes.
     pub is_over: bool,
     /// Whether a cue is playing.
     pub is_playing: bool,

@@ -1,6 +1,6 @@
 //! Versions and their clocks, formatted for display.
 
-use crate::scene::{NodeColor, VersionLetter};
+use crate::depiction::{NodeColor, VersionLetter};
 use std::rc::Rc;
 
 /// One entry in a vector clock.
