@@ -27,7 +27,9 @@ pub(super) fn read_steps(
     remarks: &mut Remarks,
 ) -> Vec<Parsed> {
     let heading = if continues_run { None } else { heading_client(statements, known) };
-    find_clients(&statements[usize::from(heading.is_some())..], known, remarks);
+    let settings = Vec::from_iter(statements.iter().map(|it| settings::read(&it.tokens)));
+    let others = statements.iter().zip(&settings).skip(usize::from(heading.is_some()));
+    find_clients(others.filter(|it| it.1.is_none()).map(|it| it.0), known, remarks);
     let is_setup_bad = remarks.first_error().is_some() || heading.is_some();
     let mut reader = LineReader {
         known,
@@ -37,10 +39,10 @@ pub(super) fn read_steps(
         bad_words: Vec::new(),
         steps: Vec::new(),
     };
-    for (at, statement) in statements.iter().enumerate() {
+    for (at, (statement, setting)) in statements.iter().zip(settings).enumerate() {
         let result = match &heading {
             Some(client) if at == 0 => Err(words::like_heading(&joined(&statement.tokens), client)),
-            _ => reader.read(statement),
+            _ => reader.read(statement, setting),
         };
         reader.keep(statement, result);
     }
@@ -83,10 +85,19 @@ fn heading_client(statements: &[Statement], known: &Known) -> Option<String> {
 
 /// Adds the clients of all statements to `known` in advance, because a partition may name a client before its first
 /// request.
-fn find_clients(statements: &[Statement], known: &mut Known, remarks: &mut Remarks) {
-    for Statement { line, tokens, .. } in
-        statements.iter().filter(|it| settings::read(&it.tokens).is_none())
-    {
+fn find_clients<'a>(
+    statements: impl Iterator<Item = &'a Statement>,
+    known: &mut Known,
+    remarks: &mut Remarks,
+) {
+    for Statement { line, tokens, .. } in statements {
+        // Most lines are another request by a known client, and needn't be parsed twice.
+        if let [name, verb, ..] = &tokens[..]
+            && verb.is("puts/gets/writes/reads")
+            && known.clients().contains(&name.text)
+        {
+            continue;
+        }
         let Some(client) = parse::client_of(tokens, known) else { continue };
         if known.find(&client).is_some() {
             continue;
@@ -118,13 +129,17 @@ impl LineReader<'_> {
     }
 
     /// Returns a statement's step, or its error. Returns `None` if it has no step, or if an earlier error may be why it
-    /// can't be read.
-    fn read(&mut self, statement: &Statement) -> Result<Option<Parsed>, String> {
+    /// can't be read. `setting` is what it says as a list of settings.
+    fn read(
+        &mut self,
+        statement: &Statement,
+        setting: Option<Result<Vec<Given>, String>>,
+    ) -> Result<Option<Parsed>, String> {
         let Statement { line, tokens, labeled } = statement;
         let goes_on =
             self.steps.last().is_some_and(|it| it.line == *line && it.form == Some(Form::Set));
         let begins_with_network = tokens.first().is_some_and(|it| it.is("network"));
-        let setting = if begins_with_network { None } else { settings::read(tokens) };
+        let setting = if begins_with_network { None } else { setting };
         let is_above_steps = self.is_setup_bad && self.is_in_setup();
         match setting {
             _ if labeled.is_some() && is_above_steps => Ok(None),

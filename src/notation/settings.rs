@@ -354,14 +354,12 @@ fn name_in(tokens: &[Token]) -> Option<(String, String, usize)> {
     let words = tokens.iter().take(4).take_while(|it| it.kind == Kind::Word).count();
     (1..=words).rev().find_map(|count| {
         let typed = joined(&tokens[..count]).to_ascii_lowercase().replace([' ', '-'], "_");
-        let of_link = Setting::read(&format!("{typed}=?")).name;
-        let is_own = Setting::read(&format!("{of_link}=?")).is_known() || of_link == "values";
         let name = match SYNONYMS.iter().find(|it| it.0 == typed) {
-            Some((_, name)) => (*name).to_owned(),
-            None if is_own => of_link,
-            None => return None,
+            Some((_, name)) => name,
+            None if typed == "values" => "values",
+            None => Setting::standard_name(&typed)?,
         };
-        if name == "clients" { None } else { Some((name, typed, count)) }
+        if name == "clients" { None } else { Some((name.to_owned(), typed, count)) }
     })
 }
 

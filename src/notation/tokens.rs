@@ -54,8 +54,9 @@ impl Token {
     /// Returns true if the token is one of `words`, a list of words and signs separated by slashes. Letter case is
     /// ignored.
     pub fn is(&self, words: &str) -> bool {
-        matches!(self.kind, Kind::Word | Kind::Sign)
-            && words.split('/').any(|it| it.eq_ignore_ascii_case(&self.text))
+        // Every line is tried against hundreds of these, and splitting bytes is several times faster than splitting text.
+        let (mut words, own) = (words.as_bytes().split(|it| *it == b'/'), self.text.as_bytes());
+        matches!(self.kind, Kind::Word | Kind::Sign) && words.any(|it| it.eq_ignore_ascii_case(own))
     }
 
     pub fn is_name(&self) -> bool {

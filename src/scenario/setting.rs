@@ -30,19 +30,26 @@ impl<'a> Setting<'a> {
         // A link at the end of a sentence often takes the punctuation along.
         let value = value.trim_end_matches(['.', ')', '/']).trim_matches([' ', '"', '\'']);
         let (name, value) = match (name.as_str(), truth(value)) {
-            ("system", _) => ("preset", value),
-            ("rf" | "replicas" | "replication_factor", _) => ("n", value),
-            ("tokens" | "vnodes", _) => ("virtual_nodes", value),
             ("coordinator", _) if value.eq_ignore_ascii_case("client") => {
                 ("topology", "client-coordinated")
             }
             ("coordinator", _) if value.eq_ignore_ascii_case("node") => ("topology", "masterless"),
             ("sloppy", Some(true)) => ("quorum_mode", "sloppy"),
             ("sloppy", Some(false)) => ("quorum_mode", "strict"),
-            ("sloppy", None) => ("quorum_mode", value),
-            (name, _) => (name, value),
+            (name, _) => (Self::standard_name(name).unwrap_or(name), value),
         };
         Self { name: name.to_owned(), value }
+    }
+
+    /// Returns the setting that `name` stands for, if it's known. `name` is in snake case.
+    pub(crate) fn standard_name(name: &str) -> Option<&'static str> {
+        match name {
+            "system" => Some("preset"),
+            "rf" | "replicas" | "replication_factor" => Some("n"),
+            "tokens" | "vnodes" => Some("virtual_nodes"),
+            "sloppy" => Some("quorum_mode"),
+            _ => names().find(|it| *it == name),
+        }
     }
 
     /// Returns when to apply this setting. Lower ranks go first.

@@ -127,6 +127,9 @@ impl Excerpt<'_> {
         // Siblings are never linearizable, but the store returns them on purpose.
         let has_siblings =
             |op: &OpRecord| op.record.as_ref().is_some_and(|it| it.siblings.len() > 1);
+        if has_siblings(self.ledger.get(self.read)?) {
+            return None;
+        }
         self.ops.retain(|op| op.is_write() || !has_siblings(op));
         // The checker stops at the first violation, so remove the earlier ones.
         loop {

@@ -113,7 +113,12 @@ impl Gossip {
 
     /// Returns the heartbeats that are newer than those in `digest`.
     fn newer_than(&self, own: NodeId, digest: &[EndpointState]) -> Vec<EndpointState> {
-        let told = |peer: NodeId| digest.iter().find(|(of, _)| *of == peer).map(|(_, beat)| *beat);
+        // A digest lists the sender last, and the others in order.
+        let (sender, others) = digest.split_last().map_or((None, digest), |it| (Some(it.0), it.1));
+        let told = |peer: NodeId| {
+            let other = others.binary_search_by_key(&peer, |it| it.0).ok().map(|at| &others[at]);
+            other.or(sender.filter(|it| it.0 == peer)).map(|it| it.1)
+        };
         let all = self.digest(own).into_iter();
         all.filter(|(peer, beat)| told(*peer).is_none_or(|told| *beat > told)).collect()
     }

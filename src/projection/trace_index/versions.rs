@@ -259,7 +259,8 @@ impl TraceIndex {
             .collect();
         let is_superseded = |one: &Version| {
             let skip = self.ledger.get(one.origin).and_then(|it| it.skipped);
-            ancestors.iter().any(|(_, other)| {
+            // A newer version is the likelier one to have seen it.
+            ancestors.iter().rev().any(|(_, other)| {
                 other.origin != one.origin && other.has_seen(one)
                     || skip.is_some_and(|it| it.by == other.origin)
             })

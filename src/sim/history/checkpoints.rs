@@ -24,7 +24,9 @@ pub(super) fn steps_between(world: &World) -> u64 {
     let keys = world.names().key_count() as u64;
     let mut factor = keys.div_ceil(DENSE_KEYS_MAX);
     if world.cluster().policy.gossip.is_some() {
-        factor = factor.max((world.hosts().len() as u64).div_ceil(DENSE_GOSSIPERS_MAX));
+        let crowd = (world.hosts().len() as u64).div_ceil(DENSE_GOSSIPERS_MAX);
+        // A wait is little but gossip. Copying the heartbeats would take longer than playing it.
+        factor = factor.max(if world.wait_end().is_some() { crowd * crowd } else { crowd });
     }
     let steps = CHECKPOINT_STEPS * factor.next_power_of_two();
     if world.shop().is_some_and(Shop::is_busy) { steps.max(TRAFFIC_STEPS) } else { steps }

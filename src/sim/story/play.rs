@@ -265,10 +265,19 @@ impl Player<'_> {
 
     fn settle(&mut self) {
         let settling = Settling::after(self.history.commands());
-        while let Some(look) = settling.next_look(self.history.world(), self.now) {
-            if self.history.next_at().is_none_or(|next| next > look) {
-                self.now = look;
-            } else if !self.step() {
+        loop {
+            let (world, next) = (self.history.world(), self.history.next_at());
+            // A step that acts on a message happens at the time of the last look.
+            if self.steering.may_interrupt()
+                || !next.is_some_and(|next| settling.has_work_until(world, next))
+            {
+                let Some(look) = settling.next_look(world, self.now) else { break };
+                if next.is_none_or(|next| next > look) {
+                    self.now = look;
+                    continue;
+                }
+            }
+            if !self.step() {
                 break;
             }
         }

@@ -29,6 +29,11 @@ impl Steering {
         let ahead = (0..story.steps.len()).filter(is_early).collect();
         Self { ahead, due: Vec::new(), midway: Vec::new() }
     }
+
+    /// Returns true if a step may have to apply before the next event.
+    pub fn may_interrupt(&self) -> bool {
+        !self.ahead.is_empty() || !self.midway.is_empty()
+    }
 }
 
 impl Player<'_> {

@@ -99,6 +99,12 @@ impl Settling {
         }
     }
 
+    /// Returns true if work under way keeps the cluster from settling before `next`, the time of its next event. That's
+    /// far cheaper to see than [`Self::next_look`], which asks every node.
+    pub fn has_work_until(&self, world: &World, next: SimTime) -> bool {
+        next < self.last + RECOVERY_MAX && !world.is_quiet()
+    }
+
     /// Returns the latest time at which to check again whether the cluster has settled, or `None` if it has by `now`.
     /// Every wait has a limit, because a dead node can block a join forever.
     pub fn next_look(&self, world: &World, now: SimTime) -> Option<SimTime> {
