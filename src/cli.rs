@@ -10,8 +10,6 @@ mod marks;
 mod needs;
 mod notes;
 mod output;
-#[cfg(test)]
-mod play_counts;
 mod risks;
 mod run;
 mod scale;
@@ -218,4 +216,12 @@ impl From<source::LoadError> for CommandOutput {
     fn from(refusal: source::LoadError) -> Self {
         Self { output: String::new(), diagnostics: refusal.to_string(), code: FAULT }
     }
+}
+
+/// Runs a command without printing, and returns its output. Panics unless it succeeds.
+#[cfg(test)]
+pub(crate) fn output_of(arguments: impl IntoIterator<Item = String>) -> String {
+    let said = perform(Arguments::parse_from(arguments).command).expect("an output");
+    assert_eq!(said.code, 0, "{}", said.diagnostics);
+    said.output
 }

@@ -3,7 +3,6 @@
 //! `measure` reads the line, `scope` finds the request or write that it names, and `solve` measures the run.
 
 mod choices;
-mod luck;
 mod measure;
 mod menu;
 mod scope;
@@ -15,7 +14,7 @@ pub(crate) use solve::Solver;
 
 use crate::lesson::Answer;
 use crate::scenario::{LineLabel, TeacherLine};
-use crate::sim::story::{RecordedStep, Start};
+use crate::sim::story::{EVENTS_MAX, RecordedStep, Start, Story};
 use crate::text::question as words;
 use scope::Scope;
 use std::ops::Range;
@@ -139,5 +138,50 @@ fn fault_of(line: &TeacherLine, next: Option<&RecordedStep>) -> Option<String> {
         Some(words::unknown_view(&line.text))
     } else {
         None
+    }
+}
+
+/// How many seeds an answer must agree on, counting the story's own.
+const SEEDS: u64 = 20;
+
+impl Review {
+    /// Plays `story` with other seeds, and refuses each question whose answer changes. `lines` are those reviewed.
+    pub fn refuse_luck(&mut self, story: &Story, lines: &[TeacherLine]) {
+        let mut other = story.clone();
+        for offset in 1..SEEDS {
+            if self.questions.iter().all(|it| it.solution.is_err()) {
+                return;
+            }
+            other.setup.seed = story.setup.seed.wrapping_add(offset);
+            let again = Solver::of(&other.play(2 * EVENTS_MAX)).review(lines);
+            for (own, again) in self.questions.iter_mut().zip(again.questions) {
+                let Ok(solution) = &own.solution else { continue };
+                let found = again.solution.ok().map(|it| it.right);
+                if found.as_ref().is_none_or(|it| it.answer != solution.right.answer) {
+                    let advice = advice(story, &solution.measure);
+                    own.solution = Err(words::varies(
+                        &solution.right.text,
+                        found.as_ref().map(|it| &*it.text),
+                        advice,
+                    ));
+                }
+            }
+        }
+    }
+}
+
+fn advice(story: &Story, measure: &StoryMeasure) -> &'static str {
+    let mut requests = story.steps().iter().filter_map(|it| it.command.request());
+    let picks_nodes =
+        !story.setup.policy.clients_ask_replicas() && requests.any(|it| it.via.is_none());
+    let setup = &story.setup;
+    let has_random_ring = setup.positions.given_ring().is_none()
+        && setup.names.nodes.len() > setup.policy.quorum.n.into();
+    if *measure == StoryMeasure::Replicas || has_random_ring {
+        words::PLACE_THE_RING
+    } else if picks_nodes {
+        words::ADD_VIA
+    } else {
+        words::SETTLE_THE_RACE
     }
 }

@@ -8,7 +8,6 @@ mod paper;
 pub(crate) mod problem;
 mod received;
 pub(super) mod state;
-pub(super) mod task;
 #[cfg(test)]
 mod tests;
 mod watched;
@@ -39,13 +38,13 @@ use crate::app::lessons::state::open::OpenLesson;
 use crate::app::outbox::Outbox;
 use crate::app::teach::desk::Desk;
 use crate::app::{Keep, LessonFile, Listed, Request, Tone};
+use crate::depiction::PracticeKind;
 use crate::homework::assignment::SetLesson;
 use crate::homework::library::LoadFailure;
 use crate::link::{TeachingLink, TeachingPage as Page};
 use crate::text::page::{homework as words, lesson as lesson_words};
 use form::Draft;
 use state::Homework;
-use task::Task;
 
 /// What the page shows in place of the lesson list.
 pub(crate) enum HomeworkView<'a> {
@@ -363,4 +362,13 @@ fn report(added: Result<Vec<String>, String>, outbox: &mut Outbox) -> bool {
         Err(why) => outbox.notify(Tone::Error, words::not_added(why)),
     }
     added.is_ok()
+}
+
+/// A lesson or a practice question that a student opens from an assignment's checklist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Task {
+    /// A lesson, by its index among the assignment's lessons.
+    Lesson(usize),
+    /// A question, numbered from 1 within its kind.
+    Practice(PracticeKind, u8),
 }

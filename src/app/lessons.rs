@@ -3,7 +3,6 @@
 
 mod card;
 pub(super) mod catalog;
-mod first_key;
 mod focus;
 mod hand_in;
 mod hold;
@@ -29,9 +28,11 @@ use super::{LessonMsg, Request};
 use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
 use crate::homework::library::LoadFailure;
+use crate::lesson::Lesson;
 use catalog::Catalog;
 use state::open::{OpenLesson, Part};
 use state::{LessonFile, Lessons};
+use std::rc::Rc;
 
 impl Lessons {
     pub(super) fn fetch_list(&mut self, requests: &mut Vec<Request>) {
@@ -87,6 +88,21 @@ pub(crate) fn rules_switched_off(run: &OpenRun) -> Vec<crate::dynamo::policy::Kn
         rules.retain(|it| *it != crate::dynamo::policy::Knob::QuorumMode);
     }
     rules
+}
+
+/// Plays the lesson until it uses a key, and returns that key.
+fn first_key(lesson: &Lesson) -> Option<Rc<str>> {
+    let mut stand = lesson.begin(0);
+    let mut scripts = lesson.steps().iter().enumerate().flat_map(|(at, step)| {
+        // The first step's setup has already run.
+        step.setup.iter().filter(move |_| at > 0).chain(step.script())
+    });
+    loop {
+        if let Some((key, _)) = stand.history.world().names().keys().next() {
+            return Some(Rc::clone(key));
+        }
+        stand.play(lesson, scripts.next()?);
+    }
 }
 
 #[cfg(test)]

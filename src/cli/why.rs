@@ -9,7 +9,7 @@ use crate::depiction::{Depiction, WhyPanel};
 use crate::dynamo::ids::OpId;
 use crate::projection::headline::Headlines;
 use crate::projection::{DepictionCache, Selection, View, why};
-use crate::scenario::{self, Played, parse_time};
+use crate::scenario::{Played, parse_time};
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::text::page::workbench::VERDICTS;
@@ -247,6 +247,7 @@ fn section(title: &str, lines: impl Iterator<Item = String>) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::scenario;
 
     #[test]
     fn a_run_with_only_visits_is_not_called_empty() {

@@ -4,9 +4,7 @@
 //! input ends as work, as a side file or as unread.
 
 mod archive;
-mod cause;
 mod document;
-mod found;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 #[path = "../../tests/fuzz_inbox.rs"]
 mod fuzz;
@@ -17,7 +15,6 @@ mod markup;
 mod table;
 mod workbook;
 
-pub(super) use cause::Cause;
 pub(super) use links::unpacked;
 
 use super::receipt::Receipt;
@@ -25,10 +22,11 @@ use super::roster::{Issuer, Sender, names_agree};
 use super::sheet::{self, Sheet};
 use super::work::{HandIn, same_name};
 use crate::limits::{ARCHIVE_DEPTH_MAX, HAND_IN_BYTES_MAX, PACKED_BYTES_MAX};
+use crate::text::page::marks::notes;
 use archive::Budget;
-use found::Found;
 use links::LinkReader;
 use serde::{Deserialize, Serialize};
+use std::ops::{Deref, DerefMut};
 
 const PICTURES: [&str; 12] =
     ["jpg", "jpeg", "png", "heic", "heif", "gif", "webp", "tif", "tiff", "bmp", "mp4", "mov"];
@@ -275,4 +273,148 @@ fn is_system_file(file: &str) -> bool {
     let name = file_name(file);
     ["._", "~$", ".~lock."].iter().any(|start| name.starts_with(start))
         || matches!(name, ".DS_Store" | "Thumbs.db" | "desktop.ini")
+}
+
+/// Links without answers, which students send by mistake.
+const WRONG_LINKS: [(&str, Cause); 3] = [
+    ("#assignment=", Cause::AssignmentLink),
+    ("#lesson=", Cause::LessonLink),
+    ("fp=", Cause::RunLink),
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::homework) enum Cause {
+    Empty,
+    NoLink,
+    AssignmentLink,
+    LessonLink,
+    RunLink,
+    Picture,
+    OtherFormat,
+    NotOpened,
+    NotUnpacked,
+    DamagedLink,
+    DamagedZip,
+    DamagedMail,
+    DamagedDocument,
+    TooLargeToOpen,
+    TextTooLarge,
+    ZipTooLarge,
+    TooMuchToDecode,
+    TooManyCells,
+    TooManyLinks,
+    TooManyMailParts,
+    ZipTooDeep,
+    MailTooDeep,
+}
+
+impl Cause {
+    /// Returns why `text` has no link to a student's work: it has the wrong kind of link, is empty, or has no link at all.
+    fn without_link(text: &str) -> Self {
+        match WRONG_LINKS.iter().find(|(sign, _)| text.contains(sign)) {
+            Some((_, cause)) => *cause,
+            None if text.trim().is_empty() => Self::Empty,
+            None => Self::NoLink,
+        }
+    }
+
+    fn is_wrong_link(self) -> bool {
+        WRONG_LINKS.iter().any(|(_, cause)| *cause == self)
+    }
+
+    pub fn note(self) -> String {
+        match self {
+            Self::Empty => notes::EMPTY.into(),
+            Self::NoLink => notes::NO_LINK.into(),
+            Self::AssignmentLink => notes::ASSIGNMENT_LINK.into(),
+            Self::LessonLink => notes::LESSON_LINK.into(),
+            Self::RunLink => notes::RUN_LINK.into(),
+            Self::Picture => notes::PICTURE.into(),
+            Self::OtherFormat => notes::OTHER_FORMAT.into(),
+            Self::NotOpened => notes::NOT_READ.into(),
+            Self::NotUnpacked => notes::NOT_UNPACKED.into(),
+            Self::DamagedLink => notes::DAMAGED.into(),
+            Self::DamagedZip => notes::DAMAGED_ZIP.into(),
+            Self::DamagedMail => notes::DAMAGED_MAIL.into(),
+            Self::DamagedDocument => notes::DAMAGED_DOCUMENT.into(),
+            Self::TooLargeToOpen => notes::too_large_to_open(),
+            Self::TextTooLarge => notes::file_too_large(),
+            Self::ZipTooLarge => notes::archive_too_large(),
+            Self::TooMuchToDecode => notes::too_much_to_decode(),
+            Self::TooManyCells => notes::too_many_cells(),
+            Self::TooManyLinks => notes::too_many_links(),
+            Self::TooManyMailParts => notes::too_many_mail_parts(),
+            Self::ZipTooDeep => notes::zip_too_deep(),
+            Self::MailTooDeep => notes::mail_too_deep(),
+        }
+    }
+}
+
+/// The submissions found in one input, always at least one. Readers can add and relabel submissions, but can't remove
+/// any.
+#[must_use]
+struct Found(Vec<Submission>);
+
+impl Found {
+    pub fn unread(file: &str, cause: Cause) -> Self {
+        Submission::new(file, Content::Unread(cause)).into()
+    }
+
+    /// Calls `read` on every part of a file and collects the submissions. A file without parts gives one submission
+    /// that says it's empty.
+    pub fn each<Part>(
+        file: &str,
+        parts: impl IntoIterator<Item = Part>,
+        mut read: impl FnMut(Part) -> Self,
+    ) -> Self {
+        let mut all = Vec::new();
+        for part in parts {
+            all.append(&mut read(part).0);
+        }
+        if all.is_empty() { Self::unread(file, Cause::Empty) } else { Self(all) }
+    }
+
+    pub fn add(&mut self, mut more: Self) {
+        self.0.append(&mut more.0);
+    }
+
+    pub fn works(&self) -> usize {
+        self.iter().filter(|it| it.content.is_work()).count()
+    }
+
+    /// Marks the submissions that match `is_extra` as side files, which get no row in the table of marks. At least one
+    /// submission keeps its row.
+    pub fn set_aside(&mut self, is_extra: impl Fn(&Submission) -> bool) {
+        let mut rows = self.iter().filter(|it| it.content != Content::SideFile).count();
+        for submission in self.iter_mut().rev() {
+            if rows > 1 && submission.content != Content::SideFile && is_extra(submission) {
+                submission.content = Content::SideFile;
+                rows -= 1;
+            }
+        }
+    }
+
+    pub fn into_vec(self) -> Vec<Submission> {
+        self.0
+    }
+}
+
+impl From<Submission> for Found {
+    fn from(submission: Submission) -> Self {
+        Self(vec![submission])
+    }
+}
+
+impl Deref for Found {
+    type Target = [Submission];
+
+    fn deref(&self) -> &[Submission] {
+        &self.0
+    }
+}
+
+impl DerefMut for Found {
+    fn deref_mut(&mut self) -> &mut [Submission] {
+        &mut self.0
+    }
 }

@@ -1,13 +1,10 @@
 //! Finds the title and the story blocks of a Markdown text.
 
-mod fence;
-mod front_matter;
 mod strays;
 
 use crate::notation;
 use crate::scenario::{Problem, ProblemKind};
 use crate::text::notes as words;
-use fence::{Fence, LANGUAGE, has_story_fence, language, marks_story, opens_story};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 use strays::Region;
@@ -91,7 +88,7 @@ impl Outline {
     #[inline(never)]
     pub fn of(text: &str) -> Self {
         let text = without_lone_returns(text);
-        let (start, title) = front_matter::read(&text);
+        let (start, title) = read(&text);
         let mut outline = Self { title, ..Self::default() };
         let parsed = with_lists_for_boxes(&text);
         let options = Options::ENABLE_HEADING_ATTRIBUTES | Options::ENABLE_FOOTNOTES;
@@ -225,4 +222,97 @@ fn is_closed(text: &str, range: &Range<usize>, content_end: Option<usize>) -> bo
         None => text[range.clone()].split_once('\n').map(|it| it.1),
     };
     rest.and_then(Fence::in_line).is_some()
+}
+
+const LANGUAGE: &str = "story";
+const FENCES: [&str; 2] = ["```", "~~~"];
+
+/// A line with a fence, wherever in the line that is.
+struct Fence<'a> {
+    pub before: &'a str,
+    /// What follows the fence.
+    pub info: &'a str,
+}
+
+impl<'a> Fence<'a> {
+    pub fn in_line(line: &'a str) -> Option<Self> {
+        let (before, rest) = line.split_at(FENCES.iter().filter_map(|it| line.find(it)).min()?);
+        Some(Self { before, info: rest.trim_start_matches(['`', '~']) })
+    }
+}
+
+/// Returns the first word after a fence. pandoc puts it in braces, and others add options after a comma or another sign.
+fn language(info: &str) -> &str {
+    let info = info.trim_start_matches(|it: char| it.is_whitespace() || matches!(it, '{' | '.'));
+    let name = info.split(|it: char| it.is_whitespace() || ",{}[:=".contains(it)).next();
+    name.unwrap_or_default().trim_start_matches("language-")
+}
+
+/// Returns true if `info`, which follows a fence, marks a story.
+fn marks_story(info: &str) -> bool {
+    let info = info.to_ascii_lowercase();
+    let (braces, rest) =
+        info.split_once('{').unwrap_or_default().1.split_once('}').unwrap_or_default();
+    // pandoc takes a class anywhere in the braces.
+    let mut classes = braces.split('"').step_by(2).flat_map(|it| it.split([' ', '\t', ',']));
+    language(&info) == LANGUAGE
+        || classes.any(|it| it.starts_with('.') && language(it) == LANGUAGE)
+        || braces.split_once("class=").is_some_and(|it| language(&it.1.replace(['"', '\''], " ")) == LANGUAGE)
+        // MyST writes "{code-block} story".
+        || braces.contains("code") && language(rest) == LANGUAGE
+}
+
+/// Returns true if the line is an opening fence marked `story`.
+fn opens_story(line: &str) -> bool {
+    Fence::in_line(line).is_some_and(|it| it.before.trim().is_empty() && marks_story(it.info))
+}
+
+/// Returns true if some line has a fence marked `story`. It doesn't parse the text, so the fence may be quoted.
+fn has_story_fence(text: &str) -> bool {
+    text.split(['\n', '\r']).filter_map(Fence::in_line).any(|it| marks_story(it.info))
+}
+
+/// Returns where the front matter ends, and its title. Only the first block counts, because Marp separates slides with
+/// the same three dashes.
+fn read(text: &str) -> (usize, String) {
+    if !text.starts_with("---") && !text.starts_with("+++") {
+        return (0, String::new());
+    }
+    let options = Options::ENABLE_YAML_STYLE_METADATA_BLOCKS
+        | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS;
+    let Some((Event::Start(Tag::MetadataBlock(_)), range)) =
+        Parser::new_ext(text, options).into_offset_iter().next()
+    else {
+        return (0, String::new());
+    };
+    let title = text[range.clone()].lines().find_map(|line| {
+        scalar(line.strip_prefix("title")?.trim_start().strip_prefix([':', '='])?.trim())
+    });
+    (range.end, title.unwrap_or_default())
+}
+
+/// Returns a value without its quotes and its comment. Returns `None` if it has several lines.
+fn scalar(value: &str) -> Option<String> {
+    let mut letters = value.chars();
+    let quote = match letters.next()? {
+        '>' | '|' | '#' => return None,
+        quote @ ('"' | '\'') => quote,
+        _ => return value.replace('\t', " ").split(" #").next().map(|it| it.trim_end().to_owned()),
+    };
+    let mut inside = String::new();
+    loop {
+        let letter = letters.next()?;
+        if quote == '"' && letter == '\\' {
+            inside.extend([letter, letters.next()?]);
+        } else if letter != quote {
+            inside.push(letter);
+        } else if quote == '"' {
+            // The usual escapes are JSON's.
+            return Some(serde_json::from_str(&format!("\"{inside}\"")).unwrap_or(inside));
+        } else if letters.next() == Some(quote) {
+            inside.push(quote);
+        } else {
+            return Some(inside);
+        }
+    }
 }

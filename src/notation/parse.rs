@@ -2,7 +2,6 @@
 
 mod message;
 mod names;
-mod pattern;
 mod values;
 
 pub(super) use message::{Message, Noun};
@@ -18,7 +17,8 @@ use crate::scenario::{self, format::Action};
 use crate::text::forms::{Form, Part, Slot};
 use crate::text::notation as words;
 use crate::time::SimDuration;
-use pattern::Pattern;
+use std::sync::LazyLock;
+use strum::VariantArray;
 
 /// A parsed step: the sentence patterns (forms) that it matched, and the values in their slots.
 #[derive(Clone, Debug, Default)]
@@ -307,4 +307,37 @@ pub(super) fn without_aside(tokens: &[Token]) -> Option<(&[Token], String)> {
         .position(|it| it.is("("))
         .filter(|_| tokens.last().is_some_and(|it| it.is(")")))?;
     Some((&tokens[..at], words::aside(&joined(&tokens[at..]))))
+}
+
+struct Pattern {
+    pub form: Form,
+    pub text: &'static str,
+    part: Part,
+    /// Each word that a line must have, with its alternatives.
+    required: Vec<Vec<&'static str>>,
+}
+
+static ALL: LazyLock<Vec<Pattern>> = LazyLock::new(|| {
+    let mut all = Vec::new();
+    for &part in Part::VARIANTS {
+        for (form, text) in Form::patterns(part) {
+            let words = elements(text).filter(|it| !it.starts_with(['{', '[']));
+            let required = words.map(|it| it.trim_end_matches(']').split('/').collect()).collect();
+            all.push(Pattern { form, text, part, required });
+        }
+    }
+    all
+});
+
+impl Pattern {
+    /// Lists the patterns of `part`, in the order in which to try them.
+    pub fn of(part: Part) -> impl Iterator<Item = &'static Self> {
+        ALL.iter().filter(move |it| it.part == part)
+    }
+
+    /// Returns false if `tokens` lack one of the pattern's words. That's far cheaper to see than a failed match.
+    pub fn may_fit(&self, tokens: &[Token]) -> bool {
+        let is_there = |word: &&str| tokens.iter().any(|it| it.text.eq_ignore_ascii_case(word));
+        self.required.iter().all(|alternatives| alternatives.iter().any(is_there))
+    }
 }

@@ -7,7 +7,6 @@ mod spoken;
 mod wordings;
 
 use super::{Ending, Reading, migrated, print, read, reads_like_story};
-use crate::load::{self, TypedWords};
 use crate::question::Solver;
 use crate::scenario::{self, Edition, ProblemKind};
 use crate::sim::story::PlayedRun;
@@ -217,7 +216,7 @@ fn a_view_and_a_caption_describe_the_figure_and_play_nothing() {
     let printed = print(&reading.scenario, &run, &played, Ending::AsPlayed).text;
     for scenario in [
         &good(&printed).scenario,
-        &scenario::parse(&load::story(&text).json(TypedWords::Dropped)).unwrap(),
+        &scenario::parse(&scenario::save(&reading.scenario, &run)).unwrap(),
     ] {
         let figure = (scenario.view().map(|it| it.name()), scenario.caption());
         assert_eq!(figure, (Some("versions"), Some("“Read” #2; or not")));

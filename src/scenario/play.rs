@@ -1,14 +1,12 @@
 //! Runs a script step by step and records the history.
 
 mod held;
-mod limit;
 mod live;
 mod moment;
 mod performance;
 mod performer;
 mod player;
 mod remarks;
-mod restore;
 mod trial;
 
 pub(crate) use live::LiveScript;
@@ -27,14 +25,16 @@ use super::place::{Path, Segment};
 use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::note::Note;
+use crate::dynamo::policy::Policy;
 use crate::dynamo::value::Value;
 use crate::limits::PLAYED_BYTES_MAX;
-use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use crate::sim::history::History;
+use crate::sim::command::{ClientOp, Command, Invocation, Restoration, WriteContext};
+use crate::sim::history::{History, Limit};
 use crate::sim::ledger::Ledger;
 use crate::sim::trace::{TraceKind, place};
+use crate::sim::traffic::Shop;
+use crate::sim::world::Health;
 use crate::time::SimTime;
-use limit::unreached_goal;
 use performer::Goal;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -386,5 +386,109 @@ impl Runner<'_> {
             }
         }
         finished(self.observed(), (&repaired, repairs), (reaped, reaps))
+    }
+
+    /// Rolls the nodes' disks back to `as_of`. Fails if that's in the future, and skips nodes that aren't
+    /// down.
+    fn restore(
+        &mut self,
+        nodes: &[NodeId],
+        as_of: SimTime,
+        key: Option<&Rc<str>>,
+        step: usize,
+    ) -> Option<Finding> {
+        if as_of > self.script.at {
+            let (then, now) = (write_us(as_of.as_us()), write_us(self.script.at.as_us()));
+            let found =
+                format!("can't restore from {then}: the time is only {now}; write an earlier time");
+            return Some(Finding::failed(found));
+        }
+        let mut restoration =
+            Restoration::of(&self.history.world_as_of(as_of), nodes, as_of, key.cloned());
+        restoration.disks.retain(|(node, backup)| {
+            let obstacle = self.obstacle(*node, as_of, backup.is_some());
+            let is_free = obstacle.is_none();
+            obstacle.into_iter().for_each(|sentence| self.warn(step, "restore", sentence));
+            is_free
+        });
+        if !restoration.disks.is_empty() {
+            self.command(Command::Restore(restoration));
+        }
+        None
+    }
+
+    /// Returns the reason why a node's disk can't be restored, if any.
+    fn obstacle(&self, node: NodeId, as_of: SimTime, has_backup: bool) -> Option<String> {
+        let world = self.history.world();
+        let name = world.names().node(node);
+        let health = world.hosts().get(usize::from(node.0)).map(|host| host.health);
+        if health != Some(Health::Down) {
+            let is = if health == Some(Health::Paused) { "is paused" } else { "is up" };
+            return Some(format!(
+                "\"{name}\" {is}, so its disk is in use; crash it, restore it, then restart it"
+            ));
+        }
+        let then = write_us(as_of.as_us());
+        (!has_backup)
+            .then(|| format!("\"{name}\" didn't exist at {then}, so its disk is unchanged"))
+    }
+}
+
+const LESS_TRAFFIC: &str = "use fewer visits or carts, or close the shop earlier";
+
+/// Returns a message if the run hit its step or memory limit.
+fn ended_by(history: &History) -> Option<String> {
+    let limit = history.limit()?;
+    let world = history.edge_world();
+    let (at, steps) = (write_us(world.now().as_us()), history.edge().0);
+    Some(match limit {
+        Limit::Steps => {
+            let cure = if world.shop().is_some_and(Shop::is_busy) {
+                LESS_TRAFFIC.to_owned()
+            } else {
+                rounds(&world.cluster().policy)
+            };
+            format!("the run hit the limit of {steps} steps at {at}; {cure}")
+        }
+        Limit::Bytes => {
+            let what = match history.bytes_of_copies() > history.bytes() / 2 {
+                true if world.shop().is_some() => LESS_TRAFFIC,
+                true => "cluster snapshots take most of it, so use fewer nodes or keys",
+                false => "the trace takes most of it, so use fewer requests or a shorter script",
+            };
+            let size = history.bytes() >> 20;
+            format!("the run hit the memory limit (about {size} MB) at {at}; {what}")
+        }
+    })
+}
+
+/// Returns the message for a run that ran out of events before reaching `goal`.
+fn unreached_goal(goal: &Goal, is_manual: bool) -> String {
+    let still = match goal {
+        Goal::End(_) => "the operation hasn't finished",
+        Goal::Holds(_) => "the condition was never met",
+        _ => "the cluster isn't idle",
+    };
+    match is_manual {
+        true => format!("{still}, and a manual network delivers nothing automatically"),
+        false => format!("{still}, and no events are left"),
+    }
+}
+
+/// Returns advice on using fewer steps: to run gossip and anti-entropy less often if they're on, or else to shrink the
+/// run.
+fn rounds(policy: &Policy) -> String {
+    let all = [
+        (policy.gossip.is_some(), "\"gossip\""),
+        (policy.anti_entropy.is_some(), "\"anti_entropy\""),
+    ];
+    let names: Vec<&str> =
+        all.into_iter().filter(|(is_on, _)| *is_on).map(|(_, name)| name).collect();
+    match names.as_slice() {
+        [] => "use fewer requests, fewer nodes or a shorter script".to_owned(),
+        names => {
+            let names = names.join(" and ");
+            format!("run {names} less often, or use fewer nodes")
+        }
     }
 }

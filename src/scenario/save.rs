@@ -2,10 +2,8 @@
 //! the run exactly, so a link needs nothing else.
 
 pub(super) mod network;
-mod operations;
 mod step;
 mod story;
-mod update;
 
 pub(crate) use step::action_under;
 
@@ -14,11 +12,15 @@ use super::format::story::digest;
 use super::format::{Action, File, RunUntil, ScenarioStep, Story, Until};
 use super::json;
 use super::story::StoryToSave;
+use crate::dynamo::crdt::Update;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::quorum::level::Needed;
+use crate::scenario::format::{AmongCount, Context, Increment, ItemUpdate, WriteCount};
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged, NamedContexts};
 use crate::sim::names::Names;
 use crate::time::{SimDuration, SimTime};
-use operations::Operations;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// Serializes the run's current branch, up to its live edge, as scenario JSON.
@@ -138,4 +140,88 @@ impl CommandLog {
         }
         File { script: Some(script), ..scenario.head.clone() }
     }
+}
+
+/// The operations that later commands refer to, and the number that the next operation gets.
+struct Operations {
+    meant: BTreeSet<OpId>,
+    /// For each write, the earlier request that supplied its context.
+    sources: BTreeMap<OpId, OpId>,
+    next: u32,
+}
+
+impl Operations {
+    fn of(commands: &[Logged], contexts: &NamedContexts) -> Self {
+        let meant = commands.iter().filter_map(|logged| match *logged.command {
+            Command::TimeOut(op) | Command::Finish(op) => Some(op),
+            _ => None,
+        });
+        let mut all = Self { meant: meant.collect(), sources: BTreeMap::new(), next: 0 };
+        let numbered = commands.iter().filter(|logged| logged.command.takes_op());
+        for (op, logged) in (0..).map(OpId).zip(numbered) {
+            if let Some(source) = logged.command.request().and_then(|it| contexts.source(op, it)) {
+                all.meant.insert(source);
+                all.sources.insert(op, source);
+            }
+        }
+        all
+    }
+
+    /// Counts the operation that `command` starts, if any. Gives `action` an ID if a later command refers to that
+    /// operation. If a put or delete takes its context from another operation, sets its context to that operation's ID.
+    fn name(&mut self, command: &Command, action: &mut Action) {
+        if !command.takes_op() {
+            return;
+        }
+        let op = OpId(self.next);
+        self.next += 1;
+        let name = self.meant.contains(&op).then(|| name_of(op));
+        match action {
+            Action::Put(put) | Action::Delete(put) => {
+                put.id = name;
+                if let Some(source) = self.sources.get(&op) {
+                    put.context = Some(Context::Word(name_of(*source)));
+                }
+            }
+            Action::Add(update) | Action::Remove(update) => update.id = name,
+            Action::Increment(increment) => increment.id = name,
+            Action::Get(get) => get.id = name,
+            Action::Merge(merge) => merge.id = name,
+            _ => {}
+        }
+    }
+}
+
+/// Returns an operation's id in a saved file.
+fn name_of(op: OpId) -> String {
+    format!("op{}", op.0)
+}
+
+fn action(
+    update: &Update,
+    [client, key, via]: [Option<String>; 3],
+    fail_over: Option<bool>,
+    needed: Needed,
+) -> Action {
+    let (id, w) = (None, needed.answers.map(WriteCount::of));
+    let (pw, dw) = (needed.primaries.map(AmongCount::of), needed.stored.map(AmongCount::of));
+    let item = match update {
+        Update::Add(item) | Update::Remove(item) => item.to_string(),
+        Update::Increment(by) => {
+            let by = Some(*by);
+            return Action::Increment(Box::new(Increment {
+                id,
+                client,
+                key,
+                by,
+                via,
+                fail_over,
+                w,
+                pw,
+                dw,
+            }));
+        }
+    };
+    let step = if matches!(update, Update::Add(_)) { Action::Add } else { Action::Remove };
+    step(Box::new(ItemUpdate { id, client, key, item, via, fail_over, w, pw, dw }))
 }

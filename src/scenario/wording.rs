@@ -3,7 +3,6 @@
 mod not_simulated;
 pub(super) mod other_systems;
 mod place_of_field;
-mod shapes;
 
 use super::duration::{
     DURATION, SHARE, SIGNED_DURATION, is_too_long, parse_us, suggest_duration, suggest_share,
@@ -42,7 +41,7 @@ pub(super) fn of(reason: Reason, written: &str, path: &[Segment]) -> Wording {
                 return about_value(sentence);
             }
             let advice = advice(&expected, &value, written, field)
-                .or_else(|| shapes::example(&expected, path))
+                .or_else(|| example(&expected, path))
                 .map(|advice| format!("; {advice}"));
             let (expected, found) = (plain(&expected), shown(&value, written));
             let advice = advice.unwrap_or_default();
@@ -258,4 +257,33 @@ fn named(fields: &Map<String, Value>) -> Option<String> {
         (name, nodes @ Value::Array(_)) if name == "nodes" => Some(nodes.to_string()),
         _ => None,
     }
+}
+
+const EXAMPLES: [(&[&str], &str); 13] = [
+    (&["preference"], r#"{"cart": ["A", "B", "C"]}"#),
+    (&["positions"], r#"{"cart": 25}"#),
+    (&["tokens"], r#"{"A": [10], "B": [60]}"#),
+    (&["clock"], r#"{"A": 2, "B": 1}"#),
+    (&["racks"], r#"{"r1": ["A"], "r2": ["B"]}"#),
+    (&["serves"], r#"[["A", "A"], ["D", "B"]]"#),
+    (&["partition"], r#"[["A", "B"], ["C"]]"#),
+    (&["uniform"], r#"["5ms", "15ms"]"#),
+    (&["clients"], r#"["Alice", "Bob"]"#),
+    (&["values"], r#"["milk"]"#),
+    (&["script", "setup", "do"], r#"[{"advance": "1s"}]"#),
+    (&["crash", "kill", "restart", "pause", "resume", "hints", "repairs"], r#"["A"]"#),
+    (&["nodes", "on", "to", "from", "between", "contact", "acks", "members"], r#"["A", "B"]"#),
+];
+
+/// Returns advice with example JSON for the field at `path`, or else for its parent field. Returns `None` unless
+/// `expected`, which comes from serde's error, only names a shape such as "a list" or "an object".
+fn example(expected: &str, path: &[Segment]) -> Option<String> {
+    if !matches!(&*plain(expected), "a list" | "an object" | "a list of two items") {
+        return None;
+    }
+    path.iter().rev().take(2).find_map(|segment| {
+        let Segment::Field(field) = segment else { return None };
+        let (_, json) = EXAMPLES.iter().find(|(fields, _)| fields.contains(&field.as_str()))?;
+        Some(format!("write it like \"{field}\": {json}"))
+    })
 }

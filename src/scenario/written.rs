@@ -1,16 +1,11 @@
 //! A serde deserializer that tracks the location of errors. It accepts other spellings (see `words`), except
 //! in strict mode. Unlike serde_json, it rejects a list for a struct and an object for a keyword.
 
-mod key;
-mod prose;
-
 use super::document::{fields, items};
-use super::place::{Path, Place};
-use super::words::{Number, is_grouped, is_one_name, known_word, number, truth};
+use super::place::{Path, Place, Segment};
+use super::words::{Number, field_name, is_grouped, is_one_name, known_word, number, truth};
 use crate::checked::ExpectOrDefault;
 use crate::sim::names::{composed, is_direction_control, without_overrides};
-use key::WrittenKey;
-use prose::is_prose;
 use serde::de::value::StrDeserializer;
 use serde::de::{
     DeserializeSeed, Deserializer, Error, Expected, IntoDeserializer, MapAccess, SeqAccess,
@@ -409,5 +404,64 @@ impl Expected for Words {
             [one] => formatter.write_str(one),
             words => write!(formatter, "one of {}", words.join(", ")),
         }
+    }
+}
+
+/// A key of the object at `place`.
+struct WrittenKey<'k, 'p> {
+    pub name: &'k str,
+    pub place: &'k Place<'p>,
+    pub is_strict: bool,
+}
+
+impl<'de> Deserializer<'de> for WrittenKey<'_, '_> {
+    type Error = ReadError;
+
+    /// Reads a user-defined map key.
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
+        match is_data(self.place) {
+            true => visitor.visit_str(self.name),
+            false => visitor.visit_str(&composed(self.name)),
+        }
+    }
+
+    /// Reads a struct field name.
+    fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
+        match self.is_strict {
+            true => visitor.visit_str(self.name),
+            false => visitor.visit_str(&field_name(self.name)),
+        }
+    }
+
+    forward_to_deserialize_any! {
+        bool i8 i16 i32 i64 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf option unit
+        unit_struct newtype_struct seq tuple tuple_struct map struct enum ignored_any
+    }
+}
+
+/// The fields that hold script steps.
+const SCRIPTS: [&str; 8] =
+    ["script", "setup", "do", "show", "board", "solution", "against", "near_misses"];
+
+/// Returns true if `place` holds an author's prose. The path decides, since a key or a cell may be called `title`.
+fn is_prose(place: &Place<'_>) -> bool {
+    let names = Vec::from_iter(place.path().0.iter().filter_map(|segment| match segment {
+        Segment::Field(name) => Some(field_name(&without_overrides(name)).into_owned()),
+        Segment::Item(_) => None,
+    }));
+    match Vec::from_iter(names.iter().map(String::as_str))[..] {
+        ["title" | "about" | "caption" | "comment"]
+        | ["lines", "text"]
+        | ["lecture", "title" | "question" | "note"]
+        | ["lesson", "question" | "point" | "table"]
+        | ["lesson", "recap", "title" | "lines"]
+        | ["lesson", "steps", "comment" | "say" | "ask" | "you" | "note" | "hint"]
+        | ["lesson", "steps", "stop", "say"]
+        | ["lesson", "steps", "others", "because"]
+        | ["lesson", "steps" | "puzzle", "after" | "fixed_seed"]
+        | ["lesson", "puzzle", "goal" | "tests" | "not_yet" | "hints"]
+        | ["lesson", "puzzle", "mistakes", "say"] => true,
+        [.., script, "comment"] => SCRIPTS.contains(&script),
+        _ => false,
     }
 }

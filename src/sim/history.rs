@@ -3,15 +3,10 @@
 //! events (`super::thin`) and old checkpoints are thinned out, so idle time costs little memory. The trace
 //! has no events of [`super::traffic`], unless a visit is being watched.
 
-mod aside;
 mod branch;
 mod branches;
 mod checkpoints;
-mod contexts;
 mod excerpt;
-mod names;
-mod openings;
-mod roots;
 mod undo;
 
 pub use branches::BranchSummary;
@@ -22,11 +17,19 @@ use super::setup::Setup;
 use super::summary::Summary;
 use super::trace::{Trace, TraceEvent, place};
 use super::world::World;
-use crate::limits::{CHECKPOINTS_SHARE, RUN_BYTES_MAX, RUN_EVENTS_MAX, RUN_STEPS_MAX};
+use crate::dynamo::ids::OpId;
+use crate::limits::{
+    BRANCHES_MAX, CHECKPOINTS_SHARE, RUN_BYTES_MAX, RUN_EVENTS_MAX, RUN_STEPS_MAX,
+};
+use crate::sim::command::Invocation;
+use crate::sim::names::Names;
+use crate::sim::trace::{TraceKind, find};
+use crate::sim::traffic::{Second, Totals};
 use crate::time::SimTime;
 use branch::Branch;
-pub(crate) use contexts::NamedContexts;
 use excerpt::Excerpt;
+use std::collections::BTreeMap;
+use std::ops::Range;
 use std::rc::Rc;
 
 #[cfg(test)]
@@ -393,5 +396,220 @@ impl History {
 
     fn branch(&self) -> &Branch {
         &self.branches[self.place]
+    }
+
+    /// Returns the earliest world state on the current branch with at least `count` trace events.
+    pub(crate) fn world_with_events(&self, count: u32) -> Rc<World> {
+        self.world_with_events_after(count, &self.here)
+    }
+
+    /// Works like [`Self::world_with_events`], but goes on from `known`, a world of this branch, if that's the shorter way.
+    pub(crate) fn world_with_events_after(&self, count: u32, known: &Rc<World>) -> Rc<World> {
+        let Some(last) = count.checked_sub(1) else { return Rc::clone(self.beginning()) };
+        let world = self.branch().world_after(last, known);
+        // A command shares its step with the end of the wait that it cuts short.
+        let has_command = world.trace_length() > count
+            && find(self.whole_trace(), count)
+                .is_some_and(|it| matches!(it.kind, TraceKind::Commanded(_)));
+        if has_command { self.world_with_events_after(last, known) } else { world }
+    }
+
+    pub fn world_at(&self, cursor: Cursor) -> Rc<World> {
+        self.branch().world_at(cursor, &self.here)
+    }
+
+    /// Returns an empty run with the same setup.
+    #[must_use]
+    pub fn restarted(&self) -> Self {
+        let mut run = Self::starting_from(Rc::clone(self.beginning()));
+        run.branches[0].trace = self.new_trace();
+        run
+    }
+
+    /// Returns an independent copy of the run up to the cursor.
+    #[must_use]
+    pub(crate) fn aside(&self) -> Self {
+        self.copy_up_to(self.branch(), &self.here)
+    }
+
+    fn copy_up_to(&self, branch: &Branch, here: &Rc<World>) -> Self {
+        let (mut branch, of_trace) = branch.fork(BranchId(0), here);
+        (branch.parent, branch.root) = (None, BranchId(0));
+        let bytes = of_trace + branch.checkpoints.bytes();
+        Self {
+            branches: vec![branch],
+            next_branch: 1,
+            place: 0,
+            cursor: Cursor(here.steps()),
+            here: Rc::clone(here),
+            bytes,
+            max_bytes: self.max_bytes,
+            max_steps: self.max_steps,
+            excerpt: None,
+            contexts: self.contexts.clone(),
+        }
+    }
+
+    /// Forks at the cursor if it is in the past, leaving later commands on the old branch. Returns false if
+    /// the branch limit prevents that.
+    pub fn leave_future(&mut self) -> bool {
+        self.is_at_edge() || self.fork()
+    }
+
+    /// Returns the current branch's world as of time `at`.
+    pub fn world_at_time(&self, at: SimTime) -> Rc<World> {
+        if at >= self.branch().last_at {
+            return Rc::clone(self.edge_world());
+        }
+        self.branch().world_at_time(at, &self.here)
+    }
+
+    /// Applies `add` to the names at every moment of every branch. `add` may only append clients and actors.
+    pub(crate) fn add_names(&mut self, add: &dyn Fn(&mut Names)) {
+        // What was shared stays shared. The maps keep the old values alive, so that no address is reused.
+        let (mut worlds, mut names) = (BTreeMap::new(), BTreeMap::new());
+        let mut amend = |world: &mut Rc<World>| {
+            let (_, amended) = worlds.entry(Rc::as_ptr(world)).or_insert_with(|| {
+                let (_, longer) = names.entry(Rc::as_ptr(world.names())).or_insert_with(|| {
+                    let mut longer = Names::clone(world.names());
+                    add(&mut longer);
+                    (Rc::clone(world.names()), Rc::new(longer))
+                });
+                (Rc::clone(world), Rc::new(world.with_names(Rc::clone(longer))))
+            });
+            *world = Rc::clone(amended);
+        };
+        amend(&mut self.here);
+        for branch in &mut self.branches {
+            branch.checkpoints.worlds_mut().chain(&mut branch.edge).for_each(&mut amend);
+        }
+    }
+
+    /// Lists the periods of background traffic up to the current moment, latest first. Each is (index of the command that
+    /// started it, seconds that it covers).
+    pub(crate) fn openings(&self) -> impl Iterator<Item = (usize, Range<u64>)> {
+        let done = self.done().iter().enumerate().rev();
+        let openings =
+            done.filter(|(_, logged)| matches!(*logged.command, Command::Traffic(Some(_))));
+        openings.scan(u64::MAX, |end, (at, logged)| {
+            let start = Second::number_at(logged.at);
+            Some((at, start..std::mem::replace(end, start)))
+        })
+    }
+
+    /// Totals the visits that began in these seconds. A visit is one shopper's get, put and reload.
+    pub(crate) fn visits_in(&self, seconds: Range<u64>) -> Totals {
+        let all = self.world().shop().map_or(&[][..], |shop| shop.seconds());
+        let place = |number| all.partition_point(|second| second.number < number);
+        Totals::of(&all[place(seconds.start)..place(seconds.end)])
+    }
+
+    /// Totals the visits in one period of background traffic. `back` is 0 for the latest period, 1 for the one before, and
+    /// so on.
+    pub(crate) fn visits_of_opening(&self, back: usize) -> Totals {
+        self.openings().nth(back).map(|(_, seconds)| self.visits_in(seconds)).unwrap_or_default()
+    }
+
+    /// Returns the root of the current branch. That's the ancestor that starts at the beginning of the run, not at a fork.
+    pub(crate) fn root(&self) -> BranchId {
+        self.branch().root
+    }
+
+    pub(crate) fn root_of(&self, position: TakenBack) -> Option<BranchId> {
+        Some(self.branches[self.index_of(position.branch())?].root)
+    }
+
+    pub(crate) fn has_root(&self, root: BranchId) -> bool {
+        self.branches.iter().any(|branch| branch.root == root)
+    }
+
+    /// Returns true if any branch has a command.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn has_commands(&self) -> bool {
+        self.branches.iter().any(|branch| !branch.commands.is_empty())
+    }
+
+    /// Adds the current branch of `other` to this run, and moves to its end. To make room, it deletes the oldest
+    /// branches that were added this way and that the user hasn't named. Returns false if that isn't enough.
+    pub(crate) fn adopt(&mut self, mut other: Self) -> bool {
+        while self.branches.len() >= BRANCHES_MAX as usize
+            || self.bytes + other.bytes >= self.max_bytes
+        {
+            let kept = [self.current(), self.position().branch()];
+            let mut spare = self.branches.iter().filter(|it| it.root.0 > 0 && !it.is_named);
+            let Some(oldest) = spare.find(|it| !kept.contains(&it.id)) else { return false };
+            self.delete(oldest.id);
+        }
+        other.leave_edge();
+        let mut branch = other.branches.swap_remove(other.place);
+        let id = BranchId(self.next_branch);
+        (branch.id, branch.root, branch.parent, branch.is_kept) = (id, id, None, true);
+        self.next_branch += 1;
+        self.bytes += other.bytes;
+        self.branches.push(branch);
+        self.switch(id)
+    }
+
+    /// Returns an independent copy of the whole branch that `position` is on.
+    pub(crate) fn copy_of(&self, position: TakenBack) -> Option<Self> {
+        let branch = &self.branches[self.index_of(position.branch())?];
+        let edge = branch
+            .edge
+            .as_ref()
+            .filter(|_| branch.id != self.current())
+            .unwrap_or(self.edge_world());
+        let end = position
+            .end()
+            .map_or_else(|| edge.clone(), |end| branch.world_at(end, branch.checkpoints.first()));
+        Some(self.copy_up_to(branch, &end))
+    }
+
+    /// Removes the branch's last command for good: unlike an undo, it leaves no branch that has the command. Returns false
+    /// if there is no command, or if the run already has the maximum number of branches.
+    pub(crate) fn retract(&mut self) -> bool {
+        let Some(last) = self.commands().last().map(|it| it.after) else { return false };
+        let (cursor, old) = (self.cursor, self.branch());
+        let (id, name, is_named) = (old.id, old.name.clone(), old.is_named);
+        self.seek(last);
+        if !self.fork() {
+            self.seek(cursor);
+            return false;
+        }
+        let branch = &mut self.branches[self.place];
+        (branch.name, branch.is_kept, branch.is_named) = (name, true, is_named);
+        self.delete(id);
+        true
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NamedContexts(Vec<Rc<NamedContext>>);
+
+#[derive(Debug)]
+struct NamedContext {
+    op: OpId,
+    /// The write itself. `op` alone doesn't identify it, because another branch of the run can reuse that ID for another
+    /// request.
+    write: Invocation,
+    source: OpId,
+}
+
+impl History {
+    /// Notes that the next request, `write`, takes its context from the reply to `source`.
+    pub(crate) fn name_context(&mut self, write: Invocation, source: OpId) {
+        let op = self.here.next_op();
+        self.contexts.0.push(Rc::new(NamedContext { op, write, source }));
+    }
+
+    pub(crate) fn named_contexts(&self) -> &NamedContexts {
+        &self.contexts
+    }
+}
+
+impl NamedContexts {
+    /// Returns the earlier request whose reply supplied the context of `write`, if the write named one.
+    pub(crate) fn source(&self, op: OpId, write: &Invocation) -> Option<OpId> {
+        let named = self.0.iter().rfind(|it| it.op == op && it.write == *write)?;
+        Some(named.source)
     }
 }

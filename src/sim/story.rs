@@ -12,7 +12,6 @@ mod follow;
 mod moves;
 mod name_lookup;
 mod play;
-mod press;
 mod record;
 mod steer;
 mod timing;
@@ -26,7 +25,6 @@ pub(crate) use finished::{FinishedFlight, Milestone};
 pub(crate) use follow::LONG_GAP;
 pub(crate) use moves::Direction;
 pub(crate) use play::PlayedRun;
-pub(crate) use press::{commands_of_step, step_from};
 pub(crate) use record::{Author, Recorder};
 pub(crate) use timing::{Start, Timing, until_quiet, with_replies};
 pub(crate) use what_if::{Cues, Deviation, WhatIf};
@@ -38,7 +36,9 @@ use super::names::Names;
 use super::setup::{Network, Setup};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::Policy;
+use crate::sim::fill;
 use crate::time::{SimDuration, SimTime};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 use timing::End;
 
@@ -258,4 +258,19 @@ impl PlayedStory {
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&RecordedStep, &PlayedStep)> {
         self.story.steps.iter().zip(&self.steps)
     }
+}
+
+/// Returns the index range of the commands that make up the step that begins at index `first`. The last command in the
+/// range represents the step.
+pub(crate) fn step_from(commands: &[Logged], first: usize) -> RangeInclusive<usize> {
+    let own = commands[first..].iter().take_while(|it| fill::is_own_cart(&it.command)).count();
+    let is_fill =
+        |it: &Logged| matches!(*it.command, Command::Fill(_)) && it.at == commands[first].at;
+    first..=if commands.get(first + own).is_some_and(is_fill) { first + own } else { first }
+}
+
+/// Returns the index range of the commands of the step that ends at `last`.
+pub(crate) fn commands_of_step(commands: &[Logged], last: usize) -> RangeInclusive<usize> {
+    let earlier = (0..last).rev().take_while(|first| *step_from(commands, *first).end() == last);
+    earlier.last().unwrap_or(last)..=last
 }

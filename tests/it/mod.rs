@@ -66,6 +66,7 @@ mod page_truths;
 mod paths;
 mod picture_and_engine;
 mod places;
+mod play_counts;
 mod playing;
 mod posters;
 mod practice;

@@ -1,7 +1,7 @@
 //! Builds a student's homework checklist, and records their first answer to each question.
 
+use super::Task;
 use super::state::Homework;
-use super::task::Task;
 use crate::app::document::Document;
 use crate::app::lessons::state::open::{OpenLesson, Part};
 use crate::app::mode::Mode;

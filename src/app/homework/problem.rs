@@ -1,7 +1,7 @@
 //! A student's way through a teacher's story: one question at a time, and then the results.
 
+use super::Task;
 use super::state::Homework;
-use super::task::Task;
 use crate::depiction::ReviewRow;
 use crate::homework::assignment::SetLesson;
 use crate::homework::problem::{Given, Medium, StoryProblem};

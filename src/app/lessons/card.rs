@@ -1,7 +1,7 @@
 //! Builds a lesson's depiction: its card, its highlights and its review.
 
 use super::state::Lessons;
-use super::state::board::PuzzleStatus;
+use super::state::PuzzleStatus;
 use super::state::open::{Answered, OpenLesson, Part, ScriptState};
 use super::state::phase::{Phase, Quiz};
 use crate::app::open_run::OpenRun;

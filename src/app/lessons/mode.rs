@@ -4,7 +4,7 @@ use super::state::open::Answered;
 use super::state::phase::Phase;
 use super::state::puzzle_test::{PuzzleTest, TestPhase};
 use crate::app::Offer;
-use crate::app::lessons::state::hold::Hold;
+use crate::app::lessons::state::Hold;
 use crate::app::lessons::state::open::Detour;
 use crate::app::lessons::state::open::OpenLesson;
 use crate::app::lessons::state::open::{Part, ScriptState};

@@ -1,8 +1,8 @@
 //! Starts a part of the open lesson, plays its script, and finds the moment in the run that its text describes. A
 //! learner's own moves can change a step's result, so that the text no longer fits.
 
+use super::state::Hold;
 use super::state::Lessons;
-use super::state::hold::Hold;
 use super::state::open::Answered;
 use super::state::open::Detour;
 use super::state::open::{OpenLesson, Part, Prompts, ScriptState};

@@ -1,8 +1,8 @@
 //! Plays a step's script or a puzzle's tests on the stage.
 
 use super::puzzle::REST_US;
+use super::state::Board;
 use super::state::Stretch;
-use super::state::board::Board;
 use super::state::open::{OpenLesson, Part, ScriptState};
 use super::state::puzzle_test::PuzzleTest;
 use crate::app::Playback;

@@ -1,6 +1,6 @@
 //! Counts, restricts and evaluates puzzle moves, and follows a puzzle's tests.
 
-use super::state::board::PuzzleStatus;
+use super::state::PuzzleStatus;
 use super::state::open::ScriptState;
 use super::state::open::{OpenLesson, Part};
 use super::state::phase::Phase;

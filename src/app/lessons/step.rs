@@ -1,11 +1,11 @@
 //! Navigates between lesson steps, and between practice questions.
 
-use super::first_key::first_key;
+use super::first_key;
 use super::state::open::{OpenLesson, Part};
 use super::state::puzzle_test::PuzzleTest;
 use crate::app::actions::commands::Commander;
+use crate::app::homework::Task;
 use crate::app::homework::state::Homework;
-use crate::app::homework::task::Task;
 use crate::app::lessons::state::Lessons;
 use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;

@@ -1,8 +1,8 @@
 //! Switches between the pages for homework and for teaching, and the runs that they open.
 
 use crate::app::document::Edit;
+use crate::app::homework::Task;
 use crate::app::homework::state::Homework;
-use crate::app::homework::task::Task;
 use crate::app::homework::{Binder, HomeworkView, TaskStatus};
 use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::teach::Teacher;

@@ -1,6 +1,6 @@
 //! Messages of lessons, practice and the first minute.
 
-use super::homework::HomeworkMsg;
+use super::HomeworkMsg;
 
 use crate::app::{LessonFile, Tab};
 use crate::depiction::LessonPanel;

@@ -1,8 +1,8 @@
 //! Decides what to write in each student's cell. Only the teacher's choices replace a value or settle the scale.
 
 use super::Gradebook;
+use super::Points;
 use super::matching::{Index, Match};
-use super::points::Points;
 use crate::homework::marking::{MarkedRow, Marking};
 use crate::text::page::gradebook as words;
 

@@ -1,7 +1,7 @@
 //! Finds the maximum that a gradebook states for a column, and how it writes fractions.
 
 use super::Gradebook;
-use super::points::{Points, decimal_mark};
+use super::{Points, decimal_mark};
 use crate::homework::roster::{is_number, words};
 
 /// The titles of a column that holds each row's maximum. The first is Moodle's.

@@ -2,7 +2,7 @@
 //! reach students with its private lines.
 
 use super::Outline;
-use super::fence::{Fence, language, marks_story};
+use super::{Fence, language, marks_story};
 use crate::notation;
 use crate::text::notes as words;
 use std::ops::Range;

@@ -2,6 +2,7 @@
 
 use super::{fingerprint, good, outcomes, print, read, reads_like_story};
 use crate::notation::Ending;
+use crate::notation::skip_reasons;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::story::PlayedRun;
 
@@ -244,7 +245,10 @@ fn a_name_in_the_place_of_another_kind_is_noticed() {
         for name in NAMES.into_iter().filter(|it| *it != kind_of(pieces[at])) {
             let mut slipped = pieces.clone();
             slipped[at] = name;
-            if crate::load::story(&lines(&slipped.concat())).remarks().is_empty() {
+            let mut reading = read(&lines(&slipped.concat()));
+            let run = reading.play();
+            let skips = skip_reasons(&run.history, &run.played).into_iter().flatten().count();
+            if reading.remarks.0.is_empty() && skips == 0 {
                 unnoticed.push(slipped.concat());
             }
         }

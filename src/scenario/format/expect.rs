@@ -1,31 +1,23 @@
 //! The file format of expectations.
 
-mod amount;
-mod cluster;
-mod judged;
-mod keys;
-mod nested;
 mod operations;
 mod ring;
-mod traffic;
-mod versions;
 
 pub use crate::dynamo::message::RequestOutcome as OutcomeWord;
-pub use amount::{Amount, Bounds};
-pub use cluster::{BeliefWord, Knows, Messages, QuorumInForce};
-pub use judged::{Resurrected, Session};
-pub use keys::KeyCounts;
-pub use nested::Trial;
-pub(super) use nested::{form, forms, steps};
 pub use operations::{KindWord, Order, SomeOperations, Stored, Written};
 pub use ring::{Measure, MeasureBounds, Millionths, Moved, RingLoad};
-pub use traffic::VisitCounts;
-pub use versions::{LiveVersions, MostSiblings};
 
 use super::given::{Nullable, given};
+use super::step::ScenarioStep;
 use super::value::{Clock, Value};
 use crate::dynamo::clock;
-use schemars::{JsonSchema, Schema};
+use crate::dynamo::message::MessageKind;
+use crate::scenario::kinds;
+use crate::scenario::kinds::FromJson;
+use crate::time::SimDuration;
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
+use serde::de::MapAccess;
+use serde::de::value::MapAccessDeserializer;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -87,21 +79,21 @@ pub struct Expect {
     /// Checks what became of the shop's visits.
     pub traffic: Option<Box<VisitCounts>>,
     /// Holds if all of these expectations hold.
-    #[schemars(schema_with = "nested::forms")]
+    #[schemars(schema_with = "forms")]
     pub all: Option<Vec<Expect>>,
     /// Holds if at least one of these expectations holds.
-    #[schemars(schema_with = "nested::forms")]
+    #[schemars(schema_with = "forms")]
     pub any: Option<Vec<Expect>>,
     /// Holds if this expectation held after at least one event so far.
-    #[schemars(schema_with = "nested::form")]
+    #[schemars(schema_with = "form")]
     pub once: Option<Box<Expect>>,
     /// Holds if this expectation held after every event since the run started.
-    #[schemars(schema_with = "nested::form")]
+    #[schemars(schema_with = "form")]
     pub always: Option<Box<Expect>>,
     /// Runs steps in a copy of the run and checks expectations there.
     pub trial: Option<Trial>,
     /// Holds if this expectation fails.
-    #[schemars(schema_with = "nested::form")]
+    #[schemars(schema_with = "form")]
     pub not: Option<Box<Expect>>,
     /// With `op`: the operation's outcome.
     pub outcome: Option<OutcomeWord>,
@@ -281,4 +273,263 @@ pub struct Verdict {
     pub lost_acknowledged_writes: Option<Amount>,
     /// The number of puts that dropped acknowledged items which their clients hadn't read or written.
     pub lost_updates: Option<Amount>,
+}
+
+/// An exact count or a range.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(untagged)]
+pub enum Amount {
+    /// An exact count.
+    Exactly(u64),
+    /// A range of counts.
+    Within(Bounds),
+}
+
+/// A range with a lower bound, an upper bound or both.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"at_least\": 1}")]
+#[schemars(extend("anyOf" = [{"required": ["at_least"]}, {"required": ["at_most"]}]))]
+pub struct Bounds {
+    /// The inclusive lower bound.
+    pub at_least: Option<u64>,
+    /// The inclusive upper bound.
+    pub at_most: Option<u64>,
+}
+
+impl Amount {
+    /// Returns true if `count` equals this amount, or lies within its bounds.
+    pub(crate) fn includes(self, count: u64) -> bool {
+        let Bounds { at_least, at_most } = match self {
+            Self::Exactly(number) => return count == number,
+            Self::Within(bounds) => bounds,
+        };
+        at_least.is_none_or(|least| count >= least) && at_most.is_none_or(|most| count <= most)
+    }
+
+    /// Returns an error message if the range matches everything or nothing.
+    pub(crate) fn fault(self) -> Option<String> {
+        let Self::Within(Bounds { at_least, at_most }) = self else { return None };
+        match (at_least, at_most) {
+            (None, None) => Some("add at_least, at_most or both".to_owned()),
+            (Some(0), None) => {
+                Some("this always holds; set at_least to 1 or more, or add at_most".to_owned())
+            }
+            (Some(least), Some(most)) if least > most => {
+                Some(format!("at_least ({least}) is greater than at_most ({most}); swap them"))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl<'de> FromJson<'de> for Amount {
+    const EXPECTED: &'static str = "a number, or an object such as {\"at_least\": 1}";
+
+    fn from_number(number: u64) -> Option<Self> {
+        Some(Self::Exactly(number))
+    }
+
+    fn from_object<M: MapAccess<'de>>(fields: M) -> Option<Result<Self, M::Error>> {
+        let fields = MapAccessDeserializer::new(fields);
+        Some(Deserialize::deserialize(fields).map(Self::Within))
+    }
+}
+
+kinds::deserialize!(Amount);
+
+/// The expected number of messages sent so far.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"kind\": \"put\", \"count\": 2}")]
+pub struct Messages {
+    /// Counts only messages of this kind. Default: all kinds.
+    #[schemars(extend("enum" = MessageKind::ALL.map(MessageKind::name).as_slice()))]
+    pub kind: Option<String>,
+    /// The number of messages sent, including lost ones.
+    pub count: Amount,
+}
+
+/// The current N, R and W, with levels such as `quorum` resolved to numbers.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"n\": 3, \"overlap\": true}")]
+#[schemars(extend("minProperties" = 1))]
+pub struct QuorumInForce {
+    /// The number of replicas per key.
+    pub n: Option<Amount>,
+    /// How many replies a get waits for.
+    pub r: Option<Amount>,
+    /// How many acknowledgments a put waits for.
+    pub w: Option<Amount>,
+    /// Whether R + W > N, or whether levels that count by data center always overlap. This doesn't guarantee an overlap if stand-ins count toward the quorum.
+    pub overlap: Option<bool>,
+}
+
+/// A node's expected view of a peer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(
+    deny_unknown_fields,
+    expecting = "an object such as {\"node\": \"A\", \"peer\": \"B\", \"is\": \"down\"}"
+)]
+pub struct Knows {
+    /// The node whose view is checked.
+    pub node: String,
+    /// The peer to look up in that view.
+    pub peer: String,
+    /// The expected status: `up`, `down` or `no-member`.
+    pub is: BeliefWord,
+}
+
+/// A peer's status as a node sees it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum BeliefWord {
+    /// The peer is a member and isn't suspected.
+    Up,
+    /// The peer is a member, but the node suspects it and skips it.
+    Down,
+    /// The peer has left, or the node doesn't know yet that it joined.
+    NoMember,
+}
+
+/// Whether each session guarantee should have held.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"monotonic_reads\": false}")]
+#[schemars(extend("anyOf" = [
+    {"required": ["read_your_writes"]}, {"required": ["monotonic_reads"]},
+    {"required": ["monotonic_writes"]}, {"required": ["writes_follow_reads"]},
+]))]
+pub struct Session {
+    /// The client to check. Default: all clients.
+    pub client: Option<String>,
+    /// The key to check. Default: all keys.
+    pub key: Option<String>,
+    /// Whether clients always read their own writes, or newer ones.
+    pub read_your_writes: Option<bool>,
+    /// Whether each read was at least as new as the client's earlier reads.
+    pub monotonic_reads: Option<bool>,
+    /// Whether seeing a client's write implied seeing its earlier writes. Not available under
+    /// last-write-wins.
+    pub monotonic_writes: Option<bool>,
+    /// Whether seeing a client's write implied seeing what it had read before. Not available under
+    /// last-write-wins.
+    pub writes_follow_reads: Option<bool>,
+}
+
+/// Deleted values that were read again.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"count\": 0}")]
+pub struct Resurrected {
+    /// The key to check. Default: all keys.
+    pub key: Option<String>,
+    /// The expected number of resurrected deletes. Default: at least one.
+    pub count: Option<Amount>,
+}
+
+/// Counts of stored keys.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"without_quorum\": 0}")]
+pub struct KeyCounts {
+    /// The keys whose first replica differs from the one on the run's first ring.
+    pub displaced: Option<Amount>,
+    /// The keys that have too few replicas up for a quorum.
+    pub without_quorum: Option<Amount>,
+}
+
+/// A what-if check that runs in a copy and leaves the real run unchanged.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(
+    deny_unknown_fields,
+    expecting = "an object such as {\"do\": [{\"crash\": [\"A\"]}], \"expect\": [{\"converged\": \"x\"}]}"
+)]
+pub struct Trial {
+    /// The steps to try. Names that they define are local to the trial.
+    #[serde(rename = "do")]
+    #[schemars(schema_with = "steps")]
+    pub steps: Vec<ScenarioStep>,
+    /// Expectations that must all hold after the steps.
+    #[schemars(schema_with = "forms")]
+    pub expect: Vec<Expect>,
+}
+
+/// The JSON pointer to the schema of a step.
+const STEP: &str = "#/properties/script/items";
+
+/// The JSON pointer to the schema of an expectation.
+const FORM: &str = "#/properties/script/items/properties/expect";
+
+pub(in crate::scenario::format) fn form(_: &mut SchemaGenerator) -> Schema {
+    json_schema!({"$ref": FORM})
+}
+
+/// Returns the schema of a non-empty list of expectations.
+pub(in crate::scenario::format) fn forms(_: &mut SchemaGenerator) -> Schema {
+    json_schema!({"type": "array", "items": {"$ref": FORM}, "minItems": 1})
+}
+
+/// Returns the schema of a non-empty list of steps.
+pub(in crate::scenario::format) fn steps(_: &mut SchemaGenerator) -> Schema {
+    json_schema!({"type": "array", "items": {"$ref": STEP}, "minItems": 1})
+}
+
+/// What became of the shop's visits. A visit counts in the second in which it began.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"stale\": 0}")]
+pub struct VisitCounts {
+    /// Counts only the visits from this whole second of the run on. Default: all visits.
+    pub since: Option<SimDuration>,
+    /// Counts only the visits from the second in which the shop last opened or changed its settings.
+    pub latest: Option<bool>,
+    /// The visits that have begun.
+    pub visits: Option<Amount>,
+    /// The visits whose put was acknowledged.
+    pub saved: Option<Amount>,
+    /// The visits whose first read or put failed.
+    pub not_saved: Option<Amount>,
+    /// The visits whose reload missed their put.
+    pub stale: Option<Amount>,
+    /// The saved visits whose item vanished later.
+    pub lost: Option<Amount>,
+    /// `saved` as a share of `saved` and `not_saved` together, from 0 to 1.
+    pub saved_share: Option<Measure>,
+    /// `stale` as a share of the reloads that succeeded, from 0 to 1.
+    pub stale_share: Option<Measure>,
+    /// `lost` as a share of `saved`, from 0 to 1.
+    pub lost_share: Option<Measure>,
+    /// The median latency of the successful puts, rounded to milliseconds.
+    pub put_ms: Option<Amount>,
+    /// The median latency of the successful gets, rounded to milliseconds.
+    pub get_ms: Option<Amount>,
+    /// The 99th percentile of the puts' latency, rounded to milliseconds.
+    pub put_p99_ms: Option<Amount>,
+    /// The 99th percentile of the gets' latency, rounded to milliseconds.
+    pub get_p99_ms: Option<Amount>,
+}
+
+/// The expected number of siblings right now.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"key\": \"cart\", \"is\": 2}")]
+pub struct LiveVersions {
+    /// The key. Optional if the script uses only one key.
+    pub key: Option<String>,
+    /// The number of siblings left after reconciling the copies on all nodes that are up. Tombstones count
+    /// too.
+    pub is: Amount,
+}
+
+/// A limit on a key's peak number of siblings.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"key\": \"cart\", \"at_most\": 2}")]
+pub struct MostSiblings {
+    /// The key. Optional if the script uses only one key.
+    pub key: Option<String>,
+    /// The most siblings allowed at any point so far, across all nodes that are up.
+    pub at_most: u64,
 }

@@ -1,6 +1,6 @@
 //! A script that a program writes one step at a time, while it plays.
 
-use super::limit::ended_by;
+use super::ended_by;
 use super::{Player, RunLimits};
 use crate::checked::narrow;
 use crate::limits::{PLAYED_BYTES_MAX, SCRIPT_STEPS_MAX};

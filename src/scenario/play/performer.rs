@@ -2,7 +2,7 @@
 
 use super::super::compiled::{PlannedStep, Task, When};
 use super::super::expect::{Expected, Finding};
-use super::limit::ended_by;
+use super::ended_by;
 use super::{CheckedExpectation, Runner, ScriptState};
 use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;

@@ -1,6 +1,6 @@
 //! Runs trials in a copy of the run.
 
-use super::limit::ended_by;
+use super::ended_by;
 use super::performer::Goal;
 use super::{Runner, ScriptState, When};
 use crate::limits::TRIAL_STEPS_MAX;

@@ -1,6 +1,6 @@
 //! Converts commands to script steps.
 
-use super::operations::name_of;
+use super::name_of;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::intent::Condition;
@@ -253,7 +253,7 @@ impl Writer<'_> {
                 if *value == Value::Tombstone { Action::Delete(put) } else { Action::Put(put) }
             }
             ClientOp::Update(update) => {
-                super::update::action(update, [client, key, via], fail_over, *needed)
+                super::action(update, [client, key, via], fail_over, *needed)
             }
             ClientOp::Merge(rule) => {
                 let (rule, value) = match rule {

@@ -1,12 +1,12 @@
 //! The open lesson's position and the learner's answers.
 
-use super::board::Board;
-use super::hold::Hold;
+use super::Board;
+use super::Hold;
 use super::offer::Offer;
 use super::phase::{Phase, Quiz};
 use super::puzzle_test::PuzzleTest;
 use crate::app::document::Document;
-use crate::app::homework::task::Task;
+use crate::app::homework::Task;
 use crate::app::state::header::Header;
 use crate::depiction::{LessonPanel, Omissions, Onward, Pad};
 use crate::dynamo::ids::{NodeId, OpId};

@@ -1,6 +1,6 @@
 //! The kind of lesson part that is open, and the state specific to that kind.
 
-use super::board::Board;
+use super::Board;
 use crate::depiction::LessonReview;
 use crate::homework::answer::AnswerDraft;
 use crate::lesson::{Answer, Prediction};

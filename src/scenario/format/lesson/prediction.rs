@@ -3,7 +3,7 @@
 use super::super::expect::{Expect, form, steps};
 use super::super::given::given;
 use super::super::step::ScenarioStep;
-use super::keys::KeysWord;
+use super::KeysWord;
 use crate::dynamo::policy::Quorum;
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};

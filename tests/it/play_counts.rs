@@ -1,12 +1,11 @@
 //! Counts how often the program, the library and the page play one story.
 
-use super::{Arguments, perform};
 use crate::Run;
 use crate::app::story::{LineEdit, StoryMsg, TextMsg};
 use crate::app::{self, FileMsg, Model, Msg, update};
+use crate::cli;
 use crate::load::{self, TypedWords};
 use crate::sim::history::RUNS_BEGUN;
-use clap::Parser;
 use std::fs;
 
 const STORY: &str = "Title: A stale read
@@ -33,14 +32,9 @@ fn program(input: &str, arguments: &str) -> (usize, String) {
         "IN" | "OUT" => path(it),
         _ => it.to_owned(),
     });
-    let command =
-        Arguments::parse_from(["quorumscope".to_owned()].into_iter().chain(words)).command;
     let mut output = String::new();
-    let count = plays(|| {
-        let said = perform(command).expect("an output");
-        assert_eq!(said.code, 0, "{arguments}: {}", said.diagnostics);
-        output = said.output;
-    });
+    let count =
+        plays(|| output = cli::output_of(["quorumscope".to_owned()].into_iter().chain(words)));
     (count, output)
 }
 
@@ -57,7 +51,7 @@ fn page(model: &mut Model, messages: impl IntoIterator<Item = Msg>) -> usize {
 #[test]
 fn a_command_plays_a_story_once() {
     for arguments in
-        ["run IN", "run IN --json", "export IN --to svg", "link IN", "why IN", "check IN"]
+        ["run IN", "run IN --json", "export IN --to stage.svg", "link IN", "why IN", "check IN"]
     {
         assert_eq!(program(STORY, arguments).0, 1, "{arguments}");
     }
