@@ -145,7 +145,8 @@ fn fault_of(line: &TeacherLine, next: Option<&RecordedStep>) -> Option<String> {
 const SEEDS: u64 = 20;
 
 impl Review {
-    /// Plays `story` with other seeds, and refuses each question whose answer changes. `lines` are those reviewed.
+    /// Plays `story` with other seeds, and refuses each question whose answer changes, so that no mark depends on luck.
+    /// `lines` are those reviewed.
     pub fn refuse_luck(&mut self, story: &Story, lines: &[TeacherLine]) {
         let mut other = story.clone();
         for offset in 1..SEEDS {

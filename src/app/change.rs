@@ -224,6 +224,7 @@ impl Reviser<'_> {
         self.replay_story(&original, original.revised(story, description))
     }
 
+    /// Adds a client that has been idle from the start, on every branch, so no event changes.
     fn add_client(&mut self) -> bool {
         if !self.editing().can_add_client() {
             self.outbox.notify(Tone::Warning, words::NO_MORE_CLIENTS);

@@ -309,6 +309,7 @@ pub(super) fn without_aside(tokens: &[Token]) -> Option<(&[Token], String)> {
     Some((&tokens[..at], words::aside(&joined(&tokens[at..]))))
 }
 
+/// One sentence pattern of a form.
 struct Pattern {
     pub form: Form,
     pub text: &'static str,

@@ -464,7 +464,8 @@ impl History {
         self.branch().world_at_time(at, &self.here)
     }
 
-    /// Applies `add` to the names at every moment of every branch. `add` may only append clients and actors.
+    /// Applies `add` to the names at every moment of every branch. `add` may only append clients and actors. No event
+    /// depends on an unused name.
     pub(crate) fn add_names(&mut self, add: &dyn Fn(&mut Names)) {
         // What was shared stays shared. The maps keep the old values alive, so that no address is reused.
         let (mut worlds, mut names) = (BTreeMap::new(), BTreeMap::new());
@@ -582,6 +583,8 @@ impl History {
     }
 }
 
+/// The requests that a script named as writes' contexts. A command holds only that request's clock, but a fork has to
+/// look the clock up again.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NamedContexts(Vec<Rc<NamedContext>>);
 

@@ -261,7 +261,7 @@ impl PlayedStory {
 }
 
 /// Returns the index range of the commands that make up the step that begins at index `first`. The last command in the
-/// range represents the step.
+/// range represents the step. Storing carts is the only press that takes several.
 pub(crate) fn step_from(commands: &[Logged], first: usize) -> RangeInclusive<usize> {
     let own = commands[first..].iter().take_while(|it| fill::is_own_cart(&it.command)).count();
     let is_fill =
