@@ -400,18 +400,13 @@ impl History {
 
     /// Returns the earliest world state on the current branch with at least `count` trace events.
     pub(crate) fn world_with_events(&self, count: u32) -> Rc<World> {
-        self.world_with_events_after(count, &self.here)
-    }
-
-    /// Works like [`Self::world_with_events`], but goes on from `known`, a world of this branch, if that's the shorter way.
-    pub(crate) fn world_with_events_after(&self, count: u32, known: &Rc<World>) -> Rc<World> {
         let Some(last) = count.checked_sub(1) else { return Rc::clone(self.beginning()) };
-        let world = self.branch().world_after(last, known);
+        let world = self.branch().world_after(last, &self.here);
         // A command shares its step with the end of the wait that it cuts short.
         let has_command = world.trace_length() > count
             && find(self.whole_trace(), count)
                 .is_some_and(|it| matches!(it.kind, TraceKind::Commanded(_)));
-        if has_command { self.world_with_events_after(last, known) } else { world }
+        if has_command { self.world_with_events(last) } else { world }
     }
 
     pub fn world_at(&self, cursor: Cursor) -> Rc<World> {
@@ -482,6 +477,7 @@ impl History {
         };
         amend(&mut self.here);
         for branch in &mut self.branches {
+            branch.replayed.take();
             branch.checkpoints.worlds_mut().chain(&mut branch.edge).for_each(&mut amend);
         }
     }

@@ -7,6 +7,7 @@ use crate::sim::trace::{Trace, TraceEvent, place};
 use crate::sim::traffic::Watch;
 use crate::sim::world::World;
 use crate::time::SimTime;
+use std::cell::RefCell;
 use std::rc::Rc;
 
 #[derive(Debug)]
@@ -33,6 +34,8 @@ pub(super) struct Branch {
     pub trace: Trace,
     /// The branch's latest world, cached while the cursor is elsewhere.
     pub edge: Option<Rc<World>>,
+    /// The world that the last replay ended at. Readers walk forward, so the next one is usually a few steps on.
+    pub replayed: RefCell<Option<Rc<World>>>,
     /// The number of trace events already included in the memory estimate.
     counted: usize,
 }
@@ -55,6 +58,7 @@ impl Branch {
             checkpoints: Checkpoints::new(world),
             trace: Trace::new(),
             edge: None,
+            replayed: RefCell::default(),
             counted: 0,
         }
     }
@@ -81,6 +85,7 @@ impl Branch {
             counted: trace.events().len(),
             trace,
             edge: None,
+            replayed: RefCell::default(),
         };
         let bytes = fork.bytes_of_trace();
         (fork, bytes)
@@ -193,9 +198,15 @@ impl Branch {
         keep_going: impl Fn(&World, SimTime) -> bool,
     ) -> Rc<World> {
         let nearest = &self.checkpoints.last_with(&is_before).world;
-        let is_nearer = is_before(here) && here.steps() >= nearest.steps();
-        let mut world = Rc::clone(if is_nearer { here } else { nearest });
+        let nearest =
+            if is_before(here) && here.steps() >= nearest.steps() { here } else { nearest };
+        let replayed =
+            self.replayed.take().filter(|it| is_before(it) && it.steps() > nearest.steps());
+        let mut world = replayed.unwrap_or_else(|| Rc::clone(nearest));
         self.replay(&mut world, &mut Trace::muted(), keep_going);
+        if !Rc::ptr_eq(&world, nearest) {
+            self.replayed.replace(Some(Rc::clone(&world)));
+        }
         world
     }
 

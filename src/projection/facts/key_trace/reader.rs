@@ -44,8 +44,6 @@ pub(in crate::projection) struct Reader {
     /// The world after the step being read. It's set only if the step may have changed copies in ways that the trace
     /// doesn't record.
     outcome: Option<Rc<World>>,
-    /// The last world that this reading has replayed. The next one is usually a few steps on.
-    replayed: Option<Rc<World>>,
     /// The world just after the latest command. Its protocol settings are the ones in force.
     pub(super) world: Rc<World>,
     /// When the next stored tombstone expires.
@@ -96,7 +94,6 @@ impl Reader {
             has_counted: false,
             silent: None,
             outcome: None,
-            replayed: None,
             world: Rc::clone(beginning),
             next_expiry: None,
             gaps: Gaps::default(),
@@ -140,7 +137,6 @@ impl Reader {
                 self.key_trace.columns.push(std::mem::take(&mut self.column));
             }
         }
-        self.replayed = None;
     }
 
     /// Returns the index of the Sequence diagram's column that is being built.
@@ -163,9 +159,7 @@ impl Reader {
         if self.outcome.is_none()
             && (is_visit || needs_world(&event.kind, self.key, moment.index.has_log()))
         {
-            let known = self.replayed.as_ref().unwrap_or(history.world());
-            let world = history.world_with_events_after(event.number + 1, known);
-            self.replayed = Some(Rc::clone(&world));
+            let world = history.world_with_events(event.number + 1);
             if before.is_some() {
                 self.world = Rc::clone(&world);
             }
