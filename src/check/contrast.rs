@@ -5,13 +5,11 @@ use super::why::{Answer, Question};
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
-use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::story::PlayedRun;
 use crate::sim::traffic::Totals;
 use crate::sim::world::{Host, World};
 use crate::time::SimDuration;
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -65,25 +63,19 @@ pub(crate) enum Contrast {
 /// The final state of one of the two runs being compared.
 pub(crate) struct Ending<'a> {
     pub world: &'a World,
-    pub ledger: Cow<'a, Ledger>,
+    pub ledger: &'a Ledger,
     /// Maps request IDs in the original run to those in the changed replay. It covers the requests whose steps the replay
     /// kept. Without this map, requests are paired by client and kind.
     pub counterparts: Option<BTreeMap<OpId, Option<OpId>>>,
 }
 
 impl<'a> Ending<'a> {
-    pub fn of(run: &'a History) -> Self {
-        let ledger = Cow::Owned(Ledger::of(run.whole_trace()));
-        Self { world: run.edge_world(), ledger, counterparts: None }
-    }
-
-    pub fn of_played(run: &'a PlayedRun) -> Self {
-        let ledger = Cow::Borrowed(run.ledger());
-        Self { world: run.history.edge_world(), ledger, counterparts: None }
+    pub fn of(run: &'a PlayedRun) -> Self {
+        Self { world: run.history.edge_world(), ledger: run.ledger(), counterparts: None }
     }
 
     fn answer(&self, op: OpId) -> Answer {
-        Question::Reply(op).answer(&self.ledger, self.world, self.world.now())
+        Question::Reply(op).answer(self.ledger, self.world, self.world.now())
     }
 
     /// Lists the acknowledged writes that are gone.
@@ -93,7 +85,7 @@ impl<'a> Ending<'a> {
             .names()
             .keys()
             .filter(|(_, key)| self.ledger.iter().any(|it| it.key == key.id));
-        keys.flat_map(|(_, key)| lost_writes(&self.ledger, self.world, self.world.now(), key))
+        keys.flat_map(|(_, key)| lost_writes(self.ledger, self.world, self.world.now(), key))
             .collect()
     }
 

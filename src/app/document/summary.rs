@@ -85,12 +85,12 @@ fn lost_in(ending: &Ending<'_>) -> BTreeSet<OpId> {
     let mut keys = BTreeSet::new();
     keys.extend(ending.ledger.iter().map(|it| it.key));
     let mut lost = BTreeSet::new();
-    lost.extend(keys.into_iter().flat_map(|key| lost_requests(&ending.ledger, ending.world, key)));
+    lost.extend(keys.into_iter().flat_map(|key| lost_requests(ending.ledger, ending.world, key)));
     lost
 }
 
 fn result(ending: &Ending<'_>, op: OpId, lost: &BTreeSet<OpId>) -> String {
-    let words = Wording::new(ending.world, &ending.ledger);
+    let words = Wording::new(ending.world, ending.ledger);
     steps::result(words, op, ending.world, lost.contains(&op)).0
 }
 
@@ -137,7 +137,7 @@ pub(super) fn summarize(
     description: Description,
 ) -> Summary {
     let (run, played) = (&edited.history, &edited.played);
-    let (mut old, new) = (Ending::of_played(original), Ending::of_played(edited));
+    let (mut old, new) = (Ending::of(original), Ending::of(edited));
     let (mut counterparts, mut old_results, mut kept) =
         (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
     let (was_lost, is_lost) = (lost_in(&old), lost_in(&new));

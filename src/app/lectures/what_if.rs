@@ -163,7 +163,7 @@ impl OpenDemo {
 
     /// Words how the run with the lecturer's changes differs from the original.
     fn compare(&mut self, original: &PlayedRun, varied: &PlayedRun) {
-        let (mut before, after) = (Ending::of_played(original), &Ending::of_played(varied));
+        let (mut before, after) = (Ending::of(original), &Ending::of(varied));
         let counterparts = original.played.iter();
         let counterparts =
             counterparts.filter_map(|(step, it)| Some((it.op?, varied.played.step(step.id)?.op)));

@@ -13,6 +13,7 @@ use crate::check::why::Answer;
 use crate::depiction::End;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
+use crate::sim::ledger::Ledger;
 use crate::text::page::contrast::line;
 
 /// Plays a demo to its end, and makes a change.
@@ -30,8 +31,14 @@ fn ending(mut model: Model) -> Contrast {
         update(&mut model, TimeMsg::Cue);
     }
     let original = played(model.run.mode.demo().expect("a demo").written.scenario());
-    let original = Ending::of(&original);
-    let contrast = original.contrast(&Ending::of(model.history()));
+    let runs = [&original, model.history()];
+    let ledgers = runs.map(|it| Ledger::of(it.whole_trace()));
+    let [original, changed] = [0, 1].map(|at| Ending {
+        world: runs[at].edge_world(),
+        ledger: &ledgers[at],
+        counterparts: None,
+    });
+    let contrast = original.contrast(&changed);
     assert_eq!(
         model.demo_panel().expect("a demo").remarks.last(),
         Some(&line(&contrast, &original))

@@ -49,7 +49,7 @@ pub(crate) fn beyond_results(contrast: &Contrast, original: &Ending<'_>) -> Stri
     match contrast {
         Contrast::Same | Contrast::Duration { .. } => SAME_RESULTS.to_owned(),
         Contrast::Answer { op, answers: [Answer::Values(_), Answer::Values(_)] } => {
-            let words = Wording::new(original.world, &original.ledger);
+            let words = Wording::new(original.world, original.ledger);
             format!("{} now reads other values.", request(words, *op))
         }
         _ => contrast::line(contrast, original),
@@ -132,7 +132,7 @@ pub(crate) fn comparison(
     flight: &Flight,
     fate: &Fate,
 ) -> String {
-    let words = Wording::new(original.world, &original.ledger);
+    let words = Wording::new(original.world, original.ledger);
     let verb = match fate {
         Fate::Dropped => "dropped",
         Fate::After(..) => "delayed",

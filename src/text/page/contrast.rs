@@ -11,7 +11,7 @@ use crate::text::why::Wording;
 use crate::time::SimDuration;
 
 pub(crate) fn line(contrast: &Contrast, original: &Ending<'_>) -> String {
-    let words = Wording::new(original.world, &original.ledger);
+    let words = Wording::new(original.world, original.ledger);
     match contrast {
         Contrast::Answer { op, answers: [before, now] } => {
             let request = words.request(*op);
