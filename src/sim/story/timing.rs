@@ -100,9 +100,9 @@ impl Settling {
     }
 
     /// Returns true if work under way keeps the cluster from settling before `next`, the time of its next event. That's
-    /// far cheaper to see than [`Self::next_look`], which asks every node.
+    /// far cheaper to see than [`Self::next_look`], which asks every node, except during a wait.
     pub fn has_work_until(&self, world: &World, next: SimTime) -> bool {
-        next < self.last + RECOVERY_MAX && !world.is_quiet()
+        world.wait_end().is_none() && next < self.last + RECOVERY_MAX && !world.is_quiet()
     }
 
     /// Returns the latest time at which to check again whether the cluster has settled, or `None` if it has by `now`.
