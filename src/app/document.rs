@@ -137,6 +137,17 @@ impl Document {
             && !self.history.has_commands()
     }
 
+    /// Returns true if `other` has the same setup, commands and words, and this has no further branch.
+    pub(super) fn is_contained_in(&self, other: &Self) -> bool {
+        let text = |it: &Self| it.header.text.as_ref().map(|it| Rc::clone(&it.text));
+        self.history.branches().count() == 1
+            && self.history.commands() == other.history.commands()
+            && (&self.header.setup, self.header.lines())
+                == (&other.header.setup, other.header.lines())
+            && (&self.header.title, text(self)) == (&other.header.title, text(other))
+            && self.header.part.is_none()
+    }
+
     /// Returns what changes whenever the run gains or loses a command.
     pub(super) fn run_stamp(&self) -> (BranchId, usize) {
         (self.history.current(), self.history.commands().len())

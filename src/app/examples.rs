@@ -58,6 +58,8 @@ pub(crate) fn meant_example(name: &str) -> Result<&'static Example, String> {
 #[derive(Clone, Copy, Debug)]
 pub struct LectureScene {
     pub example: Example,
+    /// The term under which a course teaches the scene's point.
+    pub topic: &'static str,
     pub(super) labels: &'static [&'static str],
     pub(super) note: &'static str,
     /// The start time of each cue. It matches the `at` field of the cue's first step.
@@ -79,6 +81,10 @@ impl LectureScene {
         Self { points, ..self }
     }
 }
+
+/// The scenes that make up the built-in lecture, which `docs/using/class-plans.md` describes.
+pub(crate) const READY_MADE: [&str; 7] =
+    ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 
 /// The scenes (prepared runs) in lecture order. URLs use their numbers, so a new scene goes last.
 pub static LECTURE: &[LectureScene] = &[
@@ -127,11 +133,12 @@ const NEW_THEN_OLD: LectureScene =
 const fn demo(
     name: &'static str,
     text: &'static str,
-    (title, labels, note): DemoWords,
+    (title, topic, labels, note): DemoWords,
     cues_ms: &'static [u64],
 ) -> LectureScene {
     LectureScene {
         example: Example { name, title, text },
+        topic,
         labels,
         note,
         cues_ms,

@@ -80,6 +80,7 @@ impl OpenRun {
                 return self.document.is_shop_open()
                     && self.commander(outbox).act(Command::Traffic(None));
             }
+            ShopMsg::RandomKills(is_on) => self.player(outbox).set_random_kills(is_on),
             ShopMsg::Load(LoadMsg::Begin) => return self.commander(outbox).begin_load(),
             ShopMsg::Load(LoadMsg::SetCapacity(per_second)) => {
                 return self.commander(outbox).set_capacity(per_second);

@@ -189,6 +189,8 @@ pub enum FileMsg {
     BuildCluster(ClusterDraft),
     /// Starts an empty run with the current policy.
     StartOver,
+    /// Starts an empty run of the cluster that the workbench opens with.
+    OpeningCluster,
     /// Resets the run to the state it was opened in.
     Replay,
     /// Restores the playhead and drafts saved by `Model::place`.
@@ -312,6 +314,8 @@ pub enum ShopMsg {
     /// Opens the shop, or changes its settings.
     Open(Traffic),
     Close,
+    /// Switches random kills on or off.
+    RandomKills(bool),
     /// An action of the Load view.
     Load(LoadMsg),
 }
@@ -443,6 +447,7 @@ pub enum ViewMsg {
     PinHash(Option<TreePlace>),
     /// Makes this the key on the stage and in every client's draft.
     SelectKey(Rc<str>),
+    MoveKey(super::KeyMove),
     SelectNode(Option<u16>),
     SelectMessage(Option<u64>),
     /// Selects the request with this number. With `None`, the page follows the newest request.

@@ -32,6 +32,7 @@ use crate::app::time_travel::travel::Reviser;
 use crate::depiction::SystemPanel;
 use crate::projection::{self, Selection};
 use crate::sim::history::{History, TakenBack};
+use crate::sim::traffic::Shop;
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -129,6 +130,8 @@ impl OpenRun {
         let is_demo_asking = self.cues().hides_verdict() && !self.shows_own_history();
         self.selection.hides_verdict =
             self.mode.hides_verdict(self.document.world()) || is_demo_asking;
+        let shop = self.document.history().edge_world().shop();
+        self.selection.has_random_kills &= shop.is_some_and(Shop::is_open);
         self.selection.withheld = self.mode.withheld().or_else(|| self.cues().withheld());
     }
 

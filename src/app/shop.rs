@@ -13,6 +13,7 @@ use crate::text::page::shop as words;
 pub(crate) struct ShopPanel {
     pub traffic: Traffic,
     pub is_open: bool,
+    pub has_random_kills: bool,
 }
 
 #[cfg(target_arch = "wasm32")]
@@ -23,6 +24,7 @@ impl ShopPanel {
         Self {
             traffic: now.or(edge).map(Shop::traffic).unwrap_or_default(),
             is_open: run.document.is_shop_open(),
+            has_random_kills: run.selection.has_random_kills,
         }
     }
 }

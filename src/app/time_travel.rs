@@ -5,6 +5,7 @@ pub(super) mod branches;
 mod bulk;
 mod dead_nodes;
 mod hurry;
+mod kills;
 pub(super) mod motion;
 pub(super) mod naming;
 pub(super) mod overlay;

@@ -99,6 +99,7 @@ impl Model {
         }
         if ends_preview {
             self.run.end_preview();
+            self.run.selection.held_key = None;
         }
         self.player().follow_visit();
         self.follow_script();
@@ -341,6 +342,7 @@ impl Model {
                 }
             }
             ViewMsg::SelectKey(key) => self.commander().select_key(key),
+            ViewMsg::MoveKey(change) => self.run.move_key(change, &mut self.outbox),
             ViewMsg::SelectNode(node) => {
                 self.run.selection.node = node;
                 self.run.overlays.why.take_if(|_| node.is_some());
@@ -432,6 +434,7 @@ impl Model {
             }
             FileMsg::StartOver if self.is_in_lesson() => self.update_lesson(LessonMsg::Again),
             FileMsg::StartOver => return self.start_over(),
+            FileMsg::OpeningCluster => return self.use_opening_cluster(),
             FileMsg::Replay => return self.replay(),
             FileMsg::ReturnTo(place) => self.return_to(&place),
             FileMsg::Share => self.share(),

@@ -3,11 +3,15 @@
 use crate::checked::narrow;
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::ReadRepair;
+use crate::sim::trace::{Trace, TraceEvent};
 use crate::sim::world::World;
-use crate::time::SimDuration;
+use crate::time::{SimDuration, SimTime};
 
 /// Roughly how long anti-entropy takes to repair a copy. A shorter delay can't be blamed on anti-entropy being off.
 pub(crate) const REPAIR_TIME: SimDuration = SimDuration::from_s(60);
+
+/// How many simulator steps the search for the next repair may take. They take about 0.1 s in a browser.
+const LOOK_AHEAD_STEPS: u32 = 30_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Forecast {
@@ -36,6 +40,23 @@ pub(crate) fn forecast(world: &World) -> Forecast {
     } else {
         Forecast::Agreed
     }
+}
+
+/// Plays a copy of `world` ahead, and returns when a node's copy first changes. Without such a repair, it returns
+/// `limit`, or the time that `LOOK_AHEAD_STEPS` reach.
+pub(crate) fn next_repair(world: &World, mut trace: Trace, limit: SimTime) -> SimTime {
+    let mut world = world.clone();
+    for _ in 0..LOOK_AHEAD_STEPS {
+        if world.next_event_at().is_none_or(|next| next > limit) {
+            return limit;
+        }
+        trace.clear();
+        world.step(&mut trace);
+        if trace.events().iter().any(TraceEvent::changes_copy) {
+            break;
+        }
+    }
+    world.now()
 }
 
 /// Returns true if two replicas of the key need anti-entropy, but it's off. They differ, they can reach each other, and no

@@ -27,6 +27,7 @@ mod leaders;
 mod merging;
 mod missing;
 mod obstacle;
+mod onset;
 mod overwrites;
 mod placement;
 mod question;
@@ -68,6 +69,7 @@ use alternatives::{Listing, Suggestion};
 use candidates::Candidates;
 use evidence::Evidence;
 use fork::Fork;
+use onset::Onset;
 use ranking::Suspects;
 
 /// The most steps in an explanation.
@@ -196,12 +198,13 @@ impl Inquiry {
         self.steps.is_some() && self.untried_suggestion().is_none()
     }
 
-    /// Records which cart items each put in `story` adds or removes, for use in forks (replays with one change). Without
-    /// this, the forks guess those items, as they do for a scenario file.
+    /// Makes the forks follow `story`: what each step waits for, and which items each put adds or removes. Without this,
+    /// they read both from the run, as they do for a scenario file.
     pub(crate) fn follow_story(&mut self, story: &PlayedStory) {
         for (step, played) in story.iter() {
             if let Some(scripted) = played.command.and_then(|it| self.evidence.script.get_mut(it)) {
                 scripted.cart_change = step.cart_change().cloned();
+                scripted.onset = Onset::of_step(step, story);
             }
         }
     }

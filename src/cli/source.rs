@@ -10,6 +10,7 @@ use crate::load::{self, Input, LoadedStory, ReadLink, TypedWords, decode_fragmen
 use crate::notes::Notes;
 use crate::scenario::{self, Played, Player, Problem, ProblemKind, Scenario};
 use crate::sim::names::contained;
+use crate::sim::story::PlayedStory;
 use crate::text::program;
 use crate::time::SimTime;
 use std::borrow::Cow;
@@ -38,6 +39,8 @@ pub(super) struct PlayedSource {
     pub is_lesson: bool,
     pub scenario: Scenario,
     pub played: Played,
+    /// The steps, if the source is a story.
+    pub steps: Option<PlayedStory>,
 }
 
 impl PlayedSource {
@@ -139,8 +142,9 @@ impl Source {
         let Self { name, text, input, link, .. } = self;
         let is_lesson = matches!(input, Input::Lesson);
         let story = if let Input::Story(story) = input { Some(*story) } else { None };
+        let steps = story.as_ref().map(|it| it.run.played.clone());
         let played = play(&scenario, story);
-        Ok(PlayedSource { name, text, link, is_lesson, scenario, played })
+        Ok(PlayedSource { name, text, link, is_lesson, scenario, played, steps })
     }
 
     pub fn is_notes(&self) -> bool {

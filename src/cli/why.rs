@@ -12,6 +12,7 @@ use crate::projection::{DepictionCache, Selection, View, why};
 use crate::scenario::{Played, parse_time};
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::story::PlayedStory;
 use crate::text::page::workbench::VERDICTS;
 use crate::text::why::{WHAT_IF, program as words, time};
 use crate::text::{page, program};
@@ -100,7 +101,7 @@ pub(super) fn why(options: &Options) -> CommandOutput {
 }
 
 fn report(options: &Options) -> Result<Report, LoadError> {
-    let PlayedSource { name, link, played, .. } = PlayedSource::read(&options.file)?;
+    let PlayedSource { name, link, played, steps, .. } = PlayedSource::read(&options.file)?;
     let at = options.at.or(link.and_then(|read| read.link.at).filter(|_| options.op.is_none()));
     let ledger = Ledger::of(played.history.whole_trace());
     let request =
@@ -109,7 +110,7 @@ fn report(options: &Options) -> Result<Report, LoadError> {
     let Played { mut history, ended_at, .. } = played;
     let now = at.map_or(ended_at, |at| at.min(ended_at));
     history.seek_time(now);
-    Ok(explain(&history, now, &ledger, request))
+    Ok(explain(&history, now, &ledger, request, steps.as_ref()))
 }
 
 fn find_request<'a>(
@@ -132,7 +133,13 @@ fn find_request<'a>(
 
 /// Builds the report that explains `request`, or else the run's latest result. Like the page, it describes one key: that of
 /// `request`, or else that of the last request.
-fn explain(history: &History, now: SimTime, ledger: &Ledger, request: Option<&OpRecord>) -> Report {
+fn explain(
+    history: &History,
+    now: SimTime,
+    ledger: &Ledger,
+    request: Option<&OpRecord>,
+    story: Option<&PlayedStory>,
+) -> Report {
     let world = history.world();
     let (names, happened) = (world.names(), world.trace_length());
     let key = request.or(ledger.before(world.next_op()).next_back()).map(|op| names.key(op.key));
@@ -172,6 +179,9 @@ fn explain(history: &History, now: SimTime, ledger: &Ledger, request: Option<&Op
         ..Report::default()
     };
     if let Some(mut inquiry) = question.and_then(|question| Inquiry::new(history, now, question)) {
+        if let Some(story) = story.filter(|_| world.shop().is_none()) {
+            inquiry.follow_story(story);
+        }
         while !inquiry.is_done() {
             inquiry.advance(history, u32::MAX);
         }
@@ -258,7 +268,7 @@ mod tests {
             let file = format!(r#"{{"version": 1, "script": {script}}}"#);
             let played = scenario::play(&scenario::parse(&file).expect("a scenario"));
             let ledger = Ledger::of(played.history.whole_trace());
-            let text = explain(&played.history, played.ended_at, &ledger, None).text();
+            let text = explain(&played.history, played.ended_at, &ledger, None, None).text();
             assert!(text.contains(expected), "{text}");
         }
     }

@@ -120,6 +120,8 @@ pub struct HeldValue {
     pub writer: Option<Rc<str>>,
     /// Its clock or timestamp. Set in the versions view, and for siblings.
     pub clock: Option<Rc<str>>,
+    /// The entries of `clock`, such as "B:2", that differ in a sibling of the same copy.
+    pub(crate) disputed: Vec<Rc<str>>,
     /// The context that the version's writer had seen. Set only if the version's clock skipped a number, and shown only
     /// together with `clock`.
     pub(crate) saw: Option<Rc<str>>,

@@ -15,12 +15,23 @@ pub struct Headline {
     pub(crate) cure: Option<Cure>,
 }
 
+#[cfg(target_arch = "wasm32")]
+impl Headline {
+    pub(crate) fn is_about_lost_update(&self) -> bool {
+        matches!(self.question, Some(Question::LostUpdate(_)))
+    }
+}
+
 /// A remedy that a headline names, and that the page offers with it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cure {
     /// Conditional writes. The page links to the lesson about them.
     Conditions,
     AntiEntropy,
+    /// A strict quorum from the run's start, which shows what the stand-ins changed.
+    Strict,
+    /// A strict quorum from this moment on. A run with traffic can't be replayed.
+    StrictFromNow,
 }
 
 /// The presenter's position in the prepared lecture.

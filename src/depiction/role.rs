@@ -112,6 +112,8 @@ pub(crate) enum Role {
     #[strum(serialize = "chip is-unversioned")]
     ChipPlain,
 
+    /// The line under a counter on which two siblings disagree.
+    Disputed,
     /// A line from a node to its carts, when they didn't fit right beside it.
     Tether,
     #[strum(serialize = "card client-plate")]

@@ -87,6 +87,8 @@ pub enum SpotTarget {
     Node(u16),
     /// The list of the key's replicas.
     Key,
+    /// The dot that marks the key's position. It leads to the same list.
+    KeyDot,
     /// The key whose dot is nearest to the pointer.
     Dots,
     /// The keys that one hash in a Merkle tree covers.
@@ -122,4 +124,5 @@ pub enum StageAction {
     /// Runs the cluster behind one point in the plot of shoppers' visits a second against nodes. Holds the point's index.
     RunPoint(usize),
     History(super::HistoryAction),
+    MoveKey(super::Dial),
 }

@@ -24,6 +24,7 @@ pub(crate) enum Action {
     Restart,
     Pause,
     Resume,
+    Slow,
     Wipe,
     Restore,
     Clock,
@@ -64,9 +65,14 @@ impl Action {
         use Action as A;
         match self {
             A::Put | A::Get | A::Delete | A::Merge => ActionGroup::Requests,
-            A::Kill | A::Restart | A::Pause | A::Resume | A::Wipe | A::Restore | A::Clock => {
-                ActionGroup::Nodes
-            }
+            A::Kill
+            | A::Restart
+            | A::Pause
+            | A::Resume
+            | A::Slow
+            | A::Wipe
+            | A::Restore
+            | A::Clock => ActionGroup::Nodes,
             A::Split | A::CutOff | A::Partition | A::Heal | A::Link | A::Network | A::Messages => {
                 ActionGroup::Network
             }

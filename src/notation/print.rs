@@ -75,6 +75,8 @@ struct Printer<'a> {
     lists_clients: bool,
     names_values: bool,
     names_keys: bool,
+    /// Whether the shape of the Merkle trees is left out, because the run builds none.
+    omits_trees: bool,
 }
 
 /// Lines of text, each with the index of the `Entry` that it prints, if any.
@@ -85,17 +87,10 @@ fn text_of<T>(lines: &[(String, T)]) -> String {
 }
 
 fn started(start: &Start, line: &str) -> String {
-    let (plain, later, gap) = match start {
-        Start::Quiet(gap) => (None, Form::Later, *gap),
-        Start::After { gap, .. } => (Some(Form::RightAfter), Form::RightAfterBy, *gap),
-        Start::Timed(gap) => (Some(Form::Meanwhile), Form::MeanwhileBy, *gap),
-        _ => return format!("  {line}"),
-    };
-    match if gap == SimDuration::ZERO { plain } else { Some(later) } {
-        Some(form) => {
-            format!("{} {line}", Line::new(form).with(Slot::Later, forms::length(gap)).text())
-        }
-        None => line.to_owned(),
+    match (start, forms::start(start)) {
+        (_, Some(words)) => format!("{words} {line}"),
+        (Start::Quiet(_), None) => line.to_owned(),
+        (_, None) => format!("  {line}"),
     }
 }
 
@@ -133,6 +128,8 @@ fn print_with_steps(
     ending: Ending,
 ) -> (Printed, Vec<Owner>) {
     let mut printer = Printer::new(scenario, run, played);
+    // The shape is part of a run's fingerprint.
+    printer.omits_trees = ending == Ending::ForEditing && head::has_unused_trees(scenario, run);
     let mut replays = 0;
     let (mut lines, mut reading, mut again, is_faithful) = loop {
         let lines = printer.lines();
@@ -156,11 +153,12 @@ fn print_with_steps(
         && scenario.lines().is_empty()
         && printer.entries.is_empty()
         && printer.detail == Detail::WithPlaces
+        && head::has_usual_place(scenario)
     {
         printer.detail = Detail::Words;
         lines = printer.lines();
     }
-    let mut is_faithful = is_faithful && head::is_same(scenario.setup(), reading.scenario.setup());
+    let mut is_faithful = is_faithful && printer.has_same_setup(&reading);
     let ends_as_played = ending == Ending::AsPlayed;
     let has_same_end = |again: &PlayedRun| again.history.fingerprint() == run.fingerprint();
     let needs_end = ends_as_played && is_faithful && !has_same_end(&again);
@@ -233,6 +231,7 @@ impl<'a> Printer<'a> {
             detail: Detail::Words,
             lists_clients,
             names_values: false,
+            omits_trees: false,
             names_keys: keys.next().is_some_and(|first| keys.any(|it| it != first)),
         }
     }
@@ -306,7 +305,7 @@ impl<'a> Printer<'a> {
     }
 
     fn lines(&self) -> Lines {
-        let mut head = head::lines(self.scenario, self.detail);
+        let mut head = head::lines(self.scenario, self.detail, self.omits_trees);
         head.extend(head::idle_rounds(self.scenario, self.run));
         head.extend(self.values().filter(|_| self.names_values).map(words::values));
         head.extend(
@@ -349,6 +348,14 @@ impl<'a> Printer<'a> {
         kinds.iter().copied().find(|it| *it == ValueKind::Numbers).or(kinds.first().copied())
     }
 
+    fn has_same_setup(&self, reading: &Reading) -> bool {
+        let (mut own, read) = (self.scenario.setup().clone(), reading.scenario.setup());
+        if self.omits_trees {
+            own.policy.merkle_tree = read.policy.merkle_tree;
+        }
+        head::is_same(&own, read)
+    }
+
     /// Adds detail to the setup's lines if reading them back gave a different setup. Returns true if it changed
     /// anything.
     fn mend_head(&mut self, reading: &Reading, lines: &Lines) -> bool {
@@ -369,7 +376,7 @@ impl<'a> Printer<'a> {
             && self.values().is_some_and(|it| it != reading.values || has_bad_add)
         {
             self.names_values = true;
-        } else if self.detail < Detail::Json && (has_error || !head::is_same(own, read)) {
+        } else if self.detail < Detail::Json && (has_error || !self.has_same_setup(reading)) {
             self.detail = match self.detail {
                 Detail::Words => Detail::WithPlaces,
                 Detail::WithPlaces => Detail::WithTokens,

@@ -441,23 +441,47 @@ fn network_fields(tokens: &[Token]) -> Option<(Value, usize)> {
         return Some((serde_json::to_value(step).ok()?["network"].take(), 1));
     }
     let (mut fields, mut at, mut end) = (json!({}), 0, 0);
-    while let [name, sign, value, rest @ ..] = &tokens[at..]
-        && name.is("loss/duplicates/duplicate/latency")
-        && sign.is("=")
-    {
-        if name.is("latency") {
-            let (us, count) = length_in(&tokens[at + 2..]).filter(|it| it.0 >= 0)?;
-            fields["latency"] = json!({"fixed": write_us(us.unsigned_abs())});
-            end = at + 2 + count;
-        } else {
-            let has_sign = rest.first().is_some_and(|it| it.is("%"));
-            // Without either sign, 0.1 could be a tenth or a thousandth.
-            (has_sign || value.text.contains(['%', '/']) || value.text == "0").then_some(())?;
-            fields[if name.is("loss") { "loss" } else { "duplicate" }] =
-                json!(read_share(&value.text)?);
-            end = at + 3 + usize::from(has_sign);
-        }
+    while let Some((name, value, count)) = network_field(&tokens[at..]) {
+        fields[name] = value;
+        end = at + count;
         at = end + usize::from(tokens.get(end).is_some_and(|it| it.is(",")));
     }
     (end > 0).then_some((fields, end))
+}
+
+/// Reads one field of a network. Returns its name and value as a file has them, and how many tokens it used.
+fn network_field(tokens: &[Token]) -> Option<(&'static str, Value, usize)> {
+    match tokens {
+        [name, sign, rest @ ..] if name.is("latency") && sign.is("=") => {
+            latency(rest).map(|(value, count)| ("latency", value, 2 + count))
+        }
+        [route, name, sign, rest @ ..]
+            if route.is("client/remote") && name.is("latency") && sign.is("=") =>
+        {
+            let name = if route.is("client") { "client_latency" } else { "remote_latency" };
+            latency(rest).map(|(value, count)| (name, value, 3 + count))
+        }
+        [name, sign, value, rest @ ..] if name.is("loss/duplicates/duplicate") && sign.is("=") => {
+            let has_sign = rest.first().is_some_and(|it| it.is("%"));
+            // Without either sign, 0.1 could be a tenth or a thousandth.
+            (has_sign || value.text.contains(['%', '/']) || value.text == "0").then_some(())?;
+            let name = if name.is("loss") { "loss" } else { "duplicate" };
+            Some((name, json!(read_share(&value.text)?), 3 + usize::from(has_sign)))
+        }
+        _ => None,
+    }
+}
+
+/// Reads "5 ms" or "5 ms to 15 ms". Returns the latency as a file has it, and how many tokens it used.
+fn latency(tokens: &[Token]) -> Option<(Value, usize)> {
+    let length = |tokens: &[Token]| {
+        let (us, count) = length_in(tokens).filter(|it| it.0 >= 0)?;
+        Some((write_us(us.unsigned_abs()), count))
+    };
+    let (from, count) = length(tokens)?;
+    if !tokens.get(count).is_some_and(|it| it.is("to")) {
+        return Some((json!({"fixed": from}), count));
+    }
+    let (to, more) = length(&tokens[count + 1..])?;
+    Some((json!({"uniform": [from, to]}), count + 1 + more))
 }

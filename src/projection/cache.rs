@@ -27,7 +27,7 @@ use crate::depiction::{
     Area, Depiction, Extras, FlightGlyph, FlightPath, Headline, LogLine, Omissions, Omit, Point,
     RequestPanel, Stage, StageView, Strip, Timeline,
 };
-use crate::dynamo::ids::{Key, OpId};
+use crate::dynamo::ids::{Key, KeyId, OpId};
 use crate::sim::flight::FlightId;
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -243,7 +243,7 @@ impl DepictionCache {
             || selection.withheld.is_some();
         let groups = Groups::of(world);
         let blank = self.blank_layout(view);
-        let key = world.names().key_or_unused(&selection.key);
+        let key = key_on_stage(world, selection);
 
         let versions = self.live_versions(&index, view, key);
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
@@ -329,9 +329,11 @@ impl DepictionCache {
         // A lesson may ask which timestamp wins.
         let wants_stamps = !self.extras.purpose.is_lesson()
             && matches!(selection.view, StageView::Ring | StageView::Quorum);
+        let keeps_clocks = !self.extras.purpose.is_lesson() && selection.view == StageView::Ring;
         LiveVersions::of(index, world, key)
             .with_clocks(selection.view == StageView::Versions)
             .with_ancestors(Source { index, world, key: key.id })
+            .keeping_clocks(Source { index, world, key: key.id }, keeps_clocks)
             .hiding_clocks(selection.key_alias.is_some())
             .with_stamps(Source { index, world, key: key.id }, wants_stamps)
     }
@@ -455,6 +457,14 @@ impl StepPicture {
             && self.until.is_none_or(|until| view.time < until)
             && self.since <= view.time
             && self.selection.differs_in_window_alone(view.selection)
+    }
+}
+
+/// Returns the key that the picture shows. While the user holds it elsewhere, it's a key without data at that position.
+fn key_on_stage(world: &World, selection: &Selection) -> Key {
+    match selection.held_key.zip(world.positions().given_ring()) {
+        Some((held, given)) => Key { id: KeyId(u32::MAX), position: given.position(held.number) },
+        None => world.names().key_or_unused(&selection.key),
     }
 }
 

@@ -65,6 +65,20 @@ pub(super) fn counters(world: &World, of: &VectorClock) -> String {
     page::clock(&clock(world.names(), of))
 }
 
+/// Formats the entries of a version's clock on which its siblings in `copy` disagree with it.
+pub(super) fn disputed(world: &World, version: &Version, copy: &Record) -> Vec<Rc<str>> {
+    if copy.siblings.len() < 2 {
+        return Vec::new();
+    }
+    let (own, others) =
+        (version.clock(), Vec::from_iter(copy.siblings.iter().map(|it| it.clock())));
+    let entries = own.entries().iter();
+    entries
+        .filter(|entry| others.iter().any(|other| other.counter(entry.actor) != entry.counter))
+        .map(|it| page::clock_entry(&clock_entry(world.names(), it.actor, it.counter)).into())
+        .collect()
+}
+
 /// Formats the context that the version's writer had seen. It's needed only if a plain vector clock would include writes
 /// that the writer never saw. Otherwise returns `None`.
 pub(super) fn saw(world: &World, order: Order, version: &Version) -> Option<Rc<str>> {

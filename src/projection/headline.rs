@@ -4,11 +4,13 @@
 mod captions;
 mod causes;
 mod data_centers;
+mod epochs;
 mod loss;
 mod pending;
 mod question;
 mod repairs;
 mod sources;
+mod stand_ins;
 mod visit;
 mod wait;
 
@@ -17,7 +19,7 @@ pub(crate) use wait::{lapses_of_wait, wait_under_way};
 
 use super::trace_index::{Pin, Subject, TraceIndex};
 use crate::check::why::Question;
-use crate::depiction::{CardTone, Headline, LogLine, LostWrite};
+use crate::depiction::{CardTone, Cure, Headline, LogLine, LostWrite};
 use crate::dynamo::ids::{Key, OpId};
 use crate::sim::command::Command;
 use crate::sim::history::History;
@@ -25,6 +27,7 @@ use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::Health;
 use crate::text::why::Wording;
 use crate::text::{log, page};
+use std::rc::Rc;
 
 /// The inputs for writing headlines: a run at its cursor, and the key on display.
 #[derive(Clone, Copy)]
@@ -40,7 +43,10 @@ pub(crate) struct Headlines<'a> {
 
 impl<'a> Headlines<'a> {
     pub fn current(self) -> Option<Headline> {
-        let news = self.latest()?;
+        let mut news = self.latest()?;
+        if let Some(text) = self.with_new_epoch(&news.text) {
+            news.text = text.into();
+        }
         Some(self.of_fresh_loss(&news).unwrap_or(news))
     }
 
@@ -129,7 +135,13 @@ impl<'a> Headlines<'a> {
             Subject::Request(op) => self.with_cause(op, pin),
             _ => None,
         };
-        let text = with_cause.map_or_else(|| pin.text.clone(), Into::into);
+        let text = with_cause.map_or_else(|| pin.text.clone(), Rc::from);
+        let sloppy = match pin.subject {
+            Subject::Request(op) => self.with_stand_ins(op, &text, &pin.text),
+            _ => None,
+        };
+        let cure = sloppy.is_some().then_some(Cure::Strict);
+        let text = sloppy.map_or(text, Into::into);
         if let Subject::Request(op) = pin.subject
             && let Some(finding) = self.index.odd_read(op)
             && let Some(read) = self.index.ledger.get(op)
@@ -139,9 +151,9 @@ impl<'a> Headlines<'a> {
                 page::odd_reads::headline(finding, client, &text).into(),
                 self.question(pin.subject),
             );
-            return Headline { cure: None, text, tone: CardTone::Warning, question };
+            return Headline { cure, text, tone: CardTone::Warning, question };
         }
-        Headline { cure: None, text, tone: pin.tone, question: self.question(pin.subject) }
+        Headline { cure, text, tone: pin.tone, question: self.question(pin.subject) }
     }
 
     /// Returns the lost write that `subject` is about, and a headline for it. Returns `None` unless the write lost to

@@ -44,6 +44,8 @@ pub struct LiveVersions {
     peers: Rc<[(Rc<str>, usize)]>,
     /// Whether versions without siblings show their clocks too.
     shows_clocks: bool,
+    /// Whether the nodes' copies show their clocks, because the key has had siblings.
+    keeps_clocks: bool,
     /// Whether clocks are hidden on all versions, even siblings.
     hides_clocks: bool,
     /// Whether timestamps decided a recent conflict, so that every version shows its timestamp.
@@ -130,6 +132,20 @@ impl LiveVersions {
     #[must_use]
     pub fn with_clocks(self, shows_clocks: bool) -> Self {
         Self { shows_clocks, ..self }
+    }
+
+    /// Keeps the clocks on the nodes' copies once the run has needed them.
+    #[must_use]
+    pub(crate) fn keeping_clocks(self, source: Source<'_>, is_wanted: bool) -> Self {
+        let Source { index, world, key } = source;
+        let keeps_clocks = is_wanted
+            && world.cluster().policy.has_clocks()
+            && index.needs_clocks(key, world.trace_length());
+        Self { keeps_clocks, ..self }
+    }
+
+    pub(super) fn keeps_clocks(&self) -> bool {
+        self.keeps_clocks
     }
 
     #[must_use]
@@ -242,6 +258,8 @@ impl LiveVersions {
             value.clock.as_mut().zip(clocks::shared(clocks::order(source.world), copy))
         {
             *clock = clocks::counters(source.world, shared).into();
+        } else if value.clock.is_some() {
+            value.disputed = clocks::disputed(source.world, version, copy);
         }
         value
     }

@@ -3,10 +3,12 @@
 mod centers;
 mod headline;
 mod marks;
+mod period;
 mod quorum;
 mod strip;
 mod trips;
 
+pub(crate) use period::SavedShare;
 pub(crate) use quorum::Outage;
 pub(super) use strip::StripCache;
 pub(super) use trips::trips;

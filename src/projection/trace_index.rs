@@ -145,6 +145,8 @@ pub struct TraceIndex {
     /// Fingerprints of the sibling sets already logged. They give each conflict one timeline marker, rather than one per
     /// replica.
     conflicts: BTreeSet<(KeyId, u64)>,
+    /// The event at which each key first had siblings, or a clock with a new epoch.
+    clocks_matter_from: BTreeMap<KeyId, u32>,
     /// The writes that the log has already reported as replacing siblings.
     mergers: BTreeSet<OpId>,
     /// The leaders that have given up on semi-synchronous replication.
@@ -213,6 +215,7 @@ impl TraceIndex {
             places: BTreeMap::new(),
             written: BTreeSet::new(),
             conflicts: BTreeSet::new(),
+            clocks_matter_from: BTreeMap::new(),
             mergers: BTreeSet::new(),
             unwaiting: BTreeSet::new(),
             mended_in_bulk: BTreeSet::new(),

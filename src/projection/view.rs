@@ -3,7 +3,7 @@
 use super::timeline::{TimeWindow, Zoom};
 use crate::depiction::RungChoice;
 use crate::depiction::{
-    FlightRole, KeysChoice, RepairChoice, Size, StageNeeds, StageView, Withheld,
+    FlightRole, HeldKey, KeysChoice, RepairChoice, Size, StageNeeds, StageView, Withheld,
 };
 use crate::sim::history::History;
 use crate::time::SimTime;
@@ -27,6 +27,8 @@ pub struct Selection {
     /// A plain name that the ring shows instead of the key's, for people who don't know about keys yet. Setting it also
     /// hides clocks.
     pub key_alias: Option<Rc<str>>,
+    /// Set while the user drags the key around the ring.
+    pub held_key: Option<HeldKey>,
     pub view: StageView,
     /// The guarantee that the user has picked in the History view.
     pub rung: Option<RungChoice>,
@@ -36,6 +38,8 @@ pub struct Selection {
     pub repair: RepairChoice,
     /// Whether a view may add buttons that change settings, such as R and W.
     pub offers_settings: bool,
+    /// Whether nodes die and restart by themselves while the shop is open.
+    pub has_random_kills: bool,
     /// Whether the run is shown as a figure embedded in another page. Its stage then has no buttons.
     pub is_figure: bool,
     /// Whether the Versions view hides its verdict and its rule. It does so while a lesson waits for the learner's answer.
@@ -99,6 +103,8 @@ impl Default for Selection {
             hidden: None,
             key: Rc::from(""),
             key_alias: None,
+            held_key: None,
+            has_random_kills: false,
             view: StageView::default(),
             rung: None,
             compared: Vec::new(),

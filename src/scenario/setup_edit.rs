@@ -21,6 +21,8 @@ pub(crate) enum SetupEdit<'a> {
     /// The rules that this cluster names, in a file's words. Its quorum may name only some counts.
     NamedRules(Box<Cluster>),
     Leader(&'a str),
+    /// A key's position, in the numbers of the scenario's ring.
+    KeyPosition(&'a str, i64),
     /// The conditions that this names. The others stay.
     Network(Box<Conditions>),
     /// The fields that this file has. A cluster that names its system is whole, and any other changes the current one.
@@ -57,6 +59,10 @@ impl Scenario {
             }
             SetupEdit::Leader(name) => {
                 file.cluster.get_or_insert_default().leader = Some(name.to_owned())
+            }
+            SetupEdit::KeyPosition(key, number) => {
+                let positions = &mut file.cluster.get_or_insert_default().positions;
+                positions.get_or_insert_default().insert(as_read(key), number);
             }
             SetupEdit::Network(new) => {
                 let conditions = match file.network {

@@ -30,6 +30,8 @@ pub enum StreamPurpose {
     Traffic,
     /// The random delays with which a node retries after Paxos rejections.
     BackOff(u16),
+    /// The random kill or restart that follows this many commands.
+    Kills(u32),
 }
 
 impl StreamPurpose {
@@ -44,6 +46,7 @@ impl StreamPurpose {
             Self::Practice => 1 << 56,
             Self::Traffic => 1 << 55,
             Self::BackOff(node) => (1 << 52) | u64::from(node),
+            Self::Kills(commands) => (1 << 51) | u64::from(commands),
             Self::Link(from, to) => (u64::from(from) << 24) | u64::from(to),
         }
     }

@@ -25,8 +25,10 @@ pub(crate) use finished::{FinishedFlight, Milestone};
 pub(crate) use follow::LONG_GAP;
 pub(crate) use moves::Direction;
 pub(crate) use play::PlayedRun;
-pub(crate) use record::{Author, Recorder};
-pub(crate) use timing::{Start, Timing, until_quiet, with_replies};
+pub(crate) use record::{Author, Recorder, settled_by};
+pub(crate) use timing::{
+    REPLY_WAIT, Settling, Start, Timing, pending, sets_own_pace, until_quiet, with_replies,
+};
 pub(crate) use what_if::{Cues, Deviation, WhatIf};
 
 use super::command::{Command, Seed};

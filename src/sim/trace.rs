@@ -79,6 +79,12 @@ const PART_BYTES: u64 = 64;
 const COPY_PARTS: usize = 16;
 
 impl TraceEvent {
+    /// Returns true if a node stored something that it didn't have.
+    pub(crate) fn changes_copy(&self) -> bool {
+        matches!(&self.kind, TraceKind::Noted(_, Note::Stored { before, record, .. })
+            if !before.as_ref().is_some_and(|before| before.same_as(record)))
+    }
+
     /// Returns the event's message, if it has one.
     pub fn flight(&self) -> Option<&Rc<Flight>> {
         match &self.kind {

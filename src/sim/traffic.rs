@@ -5,6 +5,7 @@
 //! instead (`Shop`), and a replay recovers the events of one cart when someone asks (`Watch`).
 
 mod carts;
+pub(crate) mod kills;
 mod shop;
 mod stale;
 mod subject;

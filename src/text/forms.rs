@@ -6,7 +6,7 @@
 mod line;
 mod values;
 
-pub(crate) use line::{Context, Line, Phrase};
+pub(crate) use line::{Context, Line, Phrase, start};
 pub(crate) use values::{Style, is_bare_client, is_reserved, length, network, quoted, settings};
 
 use strum::{EnumString, VariantArray};

@@ -69,7 +69,7 @@ pub(crate) use actions::{ACTION_SEARCH, ACTIONS_TITLE, Actions, ClockForm};
 pub(crate) use announcer::LiveRegion;
 pub(crate) use bar::{BarForm, SplitSwitch};
 pub(crate) use blank::{Blank, BlankScreen};
-pub(crate) use caption::Caption;
+pub(crate) use caption::{Caption, CureButton};
 pub(crate) use client::{BarClient, ClientCard, ClientPad};
 pub(crate) use clock::VersionColors;
 pub(crate) use compare::{CompareButton, CompareCard};
@@ -99,7 +99,7 @@ pub(crate) use partition::{HEAL_ALL, PartitionCard};
 pub(crate) use places::PlacesCard;
 pub(crate) use presenter::{RunItems, ScreenItems};
 pub(crate) use put_choice::PutDialog;
-pub(crate) use quorum::{Classics, OPEN_RISKS, QuorumBar, QuorumCard};
+pub(crate) use quorum::{OPEN_RISKS, QuorumBar, QuorumCard};
 pub(crate) use repair::RepairCard;
 pub(crate) use replay_on::{REPLAY_BUTTONS, ReplayOn};
 pub(crate) use replicas::ReplicasCard;
@@ -107,7 +107,7 @@ pub(crate) use request::RequestCard;
 pub(crate) use risks::{RISKS_TITLE, Risks};
 pub(crate) use setup::{SETUP_TITLE, Setup};
 pub(crate) use share::{ShareDialog, Shared, link_copied};
-pub(crate) use shop::{SHOP_TITLE, ShopCard};
+pub(crate) use shop::{KillsButton, SHOP_TITLE, ShopCard, TrafficButton};
 pub(crate) use side::{Exit, FoldButtons, Side};
 pub(crate) use steps::{
     AskClass, ChangeOffers, EditedPart, SIDE_BY_SIDE, STEPS_TITLE, Steps, StoryText,

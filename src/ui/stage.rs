@@ -24,6 +24,7 @@ mod cuts;
 mod dots;
 mod flight_positions;
 mod flights;
+mod key_handle;
 mod knob;
 mod light;
 mod links;

@@ -102,9 +102,9 @@ function openers(name) {
   if (name === 'account') return ['sheet-more', 'unfold-log'];
   if (SHEET.test(name)) return ['sheet-more'];
   if (TIMELINE.test(name)) return ['sheet-more', 'unfold-timeline', 'more'];
-  if (/^(view-(?!menu)\w+|shop-switch)$/.test(name)) return ['view-menu'];
-  if (name.startsWith('classic-')) return ['quorum-more', toRisks];
-  if (/^(sloppy|open-risks|arithmetic)/.test(name)) return ['quorum-more'];
+  if (/^view-(?!menu)\w+$/.test(name)) return ['view-menu'];
+  if (name === 'shop-switch') return ['more'];
+  if (/^(classic-|sloppy|open-risks|arithmetic)/.test(name)) return ['quorum-more'];
   return MORE.test(name) ? ['more'] : [];
 }
 

@@ -19,7 +19,7 @@ test('the answers follow the bar, and no row moves', async ({ page }) => {
   await expect.poll(() => answers(page)).toEqual(['yes', 'yes', 'no', 'yes', 'no', 'yes']);
   await expect(page.getByTestId('risk-put-fails').locator('.risk-answer')).toContainText('2');
   expect(await last.boundingBox()).toEqual(before);
-  await page.getByTestId('classic-1').click();
+  await press(page, 'classic-1');
   await expect(page.getByTestId('risk-stale-read')).toHaveAttribute('data-answer', 'yes');
 });
 

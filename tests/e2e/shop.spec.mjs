@@ -16,15 +16,12 @@ const fragment = `at=7500000&run=${encodeURIComponent(JSON.stringify(run))}`;
 
 test('the keyboard opens the shop, changes a setting and closes it', async ({ page }) => {
   await open(page, { calm: true, plays: true, reducedMotion: 'reduce' });
-  const switchShop = async () => {
-    await page.getByTestId('view-menu').press('Enter');
-    await page.getByTestId('shop-switch').press('Enter');
-  };
+  const switchShop = () => page.getByTestId('shop-switch').press('Enter');
   await switchShop();
   await isPlaying(page);
   await expect(page.getByTestId('second-0')).toHaveAttribute('data-worst', 'is-saved');
   await expect(page.locator('.trips')).toBeHidden();
-  await expect(page.getByTestId('view-menu')).toBeFocused();
+  await expect(page.getByTestId('shop-switch')).toBeFocused();
   await page.getByTestId('shop-rate').focus();
   await page.keyboard.press('ArrowUp');
   await expect(page.getByTestId('shop-rate')).toHaveValue('20');

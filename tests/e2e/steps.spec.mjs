@@ -6,7 +6,7 @@ import { reveal } from './places.mjs';
 import { choose, finish, press } from './runs.mjs';
 
 const LAPTOP = { width: 1366, height: 700 };
-const CONTROLS_MAX = 61;
+const CONTROLS_MAX = 63;
 const STRICT = 'values=numbers&nodes=3&sloppy=off';
 
 const rowOf = (page, number) => page.locator(`[data-testid=step][data-number="${number}"]`);

@@ -9,7 +9,7 @@ import { MOMENTS } from './states.mjs';
 
 const calm = true;
 
-test('it opens with at most 51 controls and 83 words', async ({ page }) => {
+test('it opens with at most 54 controls and 86 words', async ({ page }) => {
   await open(page, { calm });
   const { controls, words } = await page.locator('.page :not([data-testid=view-description])').evaluateAll((all) => {
     const seen = all.filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
@@ -20,8 +20,8 @@ test('it opens with at most 51 controls and 83 words', async ({ page }) => {
     };
   });
   console.log(`${controls} controls, ${words} words`);
-  expect(controls).toBeLessThanOrEqual(51);
-  expect(words).toBeLessThanOrEqual(83);
+  expect(controls).toBeLessThanOrEqual(54);
+  expect(words).toBeLessThanOrEqual(86);
   await expect(page.locator('.side .card:visible')).toHaveCount(0);
   await axe(page);
 });

@@ -42,7 +42,7 @@ fn discs_from_key(stage: &Stage) -> Vec<u16> {
         SpotTarget::Node(node) => {
             Some(((turn(stage, spot.area.middle()) - key).rem_euclid(1.0), node))
         }
-        SpotTarget::Key | SpotTarget::Dots | SpotTarget::Hash(_) => None,
+        SpotTarget::Key | SpotTarget::KeyDot | SpotTarget::Dots | SpotTarget::Hash(_) => None,
     });
     let mut discs: Vec<(f64, u16)> = discs.collect();
     discs.sort_by(|one, other| one.0.total_cmp(&other.0));

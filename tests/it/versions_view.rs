@@ -160,7 +160,9 @@ fn a_fast_clock_reverses_the_order_of_the_writes() {
     let stage = stage(&history, &selection(&history));
     let labels = labels(&stage);
     let places = |item: &str| -> Vec<i32> {
-        let mut found: Vec<_> = labels.iter().filter(|one| one.text.contains(item)).collect();
+        let is_meant =
+            |text: &str| text.contains(item) && text.contains("bread") == (item == "bread");
+        let mut found: Vec<_> = labels.iter().filter(|one| is_meant(&one.text)).collect();
         found.sort_by_key(|label| label.place.y);
         found.iter().map(|label| label.place.x).collect()
     };

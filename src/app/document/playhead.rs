@@ -4,10 +4,8 @@ use super::Document;
 use crate::app::Playback;
 use crate::app::state::playback::PlaybackState;
 use crate::app::time_travel::play::JUMP_MAX;
-use crate::dynamo::note::Note;
 use crate::sim::history::Cursor;
 use crate::sim::story::Stop;
-use crate::sim::trace::{TraceKind, place};
 use crate::sim::traffic::Sample;
 use crate::sim::world::RECOVERY_MAX;
 use crate::time::SimTime;
@@ -64,6 +62,19 @@ impl Playhead<'_> {
         self.document.history.seek(cursor.min(here));
         if self.document.history.next_at() != Some(self.document.time) {
             self.document.history.seek(here);
+        }
+    }
+
+    /// Goes to `time`, but plays only the first `count` of the commands at that instant.
+    pub fn seek_among_commands(&mut self, time: SimTime, count: usize) {
+        let commands = self.document.history.commands();
+        let next = commands.get(commands.partition_point(|it| it.at < time) + count);
+        match next.filter(|it| it.at == time).map(Stop::before) {
+            Some(stop) => self.seek(stop),
+            None => {
+                self.seek_to(time);
+                self.rest_until(time);
+            }
         }
     }
 
@@ -157,16 +168,6 @@ impl Document {
         let mut recent =
             self.history.done().iter().rev().take_while(|it| time < it.at + RECOVERY_MAX);
         recent.find(|logged| logged.command.ends_outage()).map(|logged| logged.at)
-    }
-
-    pub(in crate::app) fn has_repaired_since(&self, event: u32) -> bool {
-        let trace = self.history.trace();
-        trace[place(trace, event)..].iter().any(|event| match &event.kind {
-            TraceKind::Noted(_, Note::Stored { before, record, .. }) => {
-                before.as_ref().is_none_or(|before| !before.same_as(record))
-            }
-            _ => false,
-        })
     }
 
     pub(in crate::app) fn has_acted_between(&self, from: Stop, to: Stop) -> bool {

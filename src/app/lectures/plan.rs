@@ -4,6 +4,7 @@
 mod check;
 mod lines;
 
+use crate::app::examples::READY_MADE;
 use crate::app::examples::{LECTURE, meant_example};
 use crate::app::lectures::notes::NotesOrigin;
 use crate::app::lectures::state::{Contents, Slot};
@@ -16,10 +17,6 @@ use crate::scenario::{self, Edition, EmbeddedFile, json};
 use crate::text::page::{lecture, teach as words};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-
-/// The prepared runs that make up the built-in lecture, which `docs/using/class-plans.md` describes.
-const READY_MADE: [&str; 7] =
-    ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]

@@ -85,8 +85,23 @@ impl DemoPlayer<'_> {
     fn add_commands(&mut self, change: &StoredChange) -> Option<()> {
         let history = played(&scenario::parse(&change.file).ok()?);
         self.show_screen(change.screen);
-        for logged in history.commands().get(change.scripted..)? {
-            self.playhead().seek(Stop::before(logged));
+        let (stored, own) = (history.commands(), self.document.history().commands());
+        let is_as_stored = stored
+            .get(..change.scripted)?
+            .iter()
+            .map(Stop::before)
+            .eq(own.iter().take(change.scripted).map(Stop::before))
+            && own.get(change.scripted).is_none_or(|next| {
+                stored.get(change.scripted).is_none_or(|first| first.at <= next.at)
+            });
+        for (at, logged) in stored.iter().enumerate().skip(change.scripted) {
+            if is_as_stored {
+                self.playhead().seek(Stop::before(logged));
+            } else {
+                // A later release may have added a step to the scene, which shifts the cursors but not the times.
+                let simultaneous = stored[..at].iter().rev().take_while(|it| it.at == logged.at);
+                self.playhead().seek_among_commands(logged.at, simultaneous.count());
+            }
             self.document.edit(Edit::Act(vec![Command::clone(&logged.command)]), self.outbox);
         }
         Some(())

@@ -31,7 +31,10 @@ impl Model {
     /// Replaces the current run with `history`, shown at its start. Undo brings the replaced run back.
     pub(in crate::app) fn replace(&mut self, header: Header, history: History) {
         let before = self.put_on_stage(header, history);
-        self.keep_replaced(before, self.run.document.history().commands().len());
+        // After Share, a reload opens the stored run and then its link, and Undo would swap two equal runs.
+        if !(before.has_commands() && before.document.is_contained_in(&self.run.document)) {
+            self.keep_replaced(before, self.run.document.history().commands().len());
+        }
     }
 
     /// Shows another run at its start, and returns the one that it replaces.

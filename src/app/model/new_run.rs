@@ -7,7 +7,7 @@ use crate::app::state::load::Measurement;
 use crate::app::state::notices::Topic;
 use crate::app::state::other_system::OtherSystem;
 use crate::app::state::run::played;
-use crate::app::{Model, Panel, Tone};
+use crate::app::{FileMsg, Model, Panel, Tone};
 use crate::depiction::{Places, StageView, ValueKind};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{KEYSPACE_PRESET, Placement, Policy};
@@ -91,8 +91,28 @@ impl Model {
         let has_begun = self.start_run_from(None, changes, log::emptied());
         if has_begun {
             self.run.editor.reset_values(self.run.document.world());
+            let ring = |header: &Header| header.setup.ring().0;
+            let (own, opening) = (self.run.document.header(), Header::of_default_cluster());
+            let is_other =
+                own.setup.positions != opening.setup.positions || ring(own) != ring(&opening);
+            if is_other && self.outbox.notices.about(Topic::NewRun).is_some() {
+                let open = vec![FileMsg::OpeningCluster.into()];
+                self.outbox.notices.add_button(page::workbench::OPENING_CLUSTER, open);
+            }
         }
         has_begun
+    }
+
+    /// Starts an empty run of the cluster that the workbench opens with.
+    pub(in crate::app) fn use_opening_cluster(&mut self) -> bool {
+        if self.keeps_cluster() {
+            return false;
+        }
+        let header = Header::of_default_cluster();
+        let history = History::new(&header.setup);
+        self.replace(header, history);
+        self.run.show_view(StageView::Ring);
+        true
     }
 
     /// Resets the run to the state it was opened in.

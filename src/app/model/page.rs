@@ -1,12 +1,12 @@
 //! What the page shows, where that takes more than the open run to work out.
 
+use crate::app::cure_offer::CureOffer;
 use crate::app::document::Document;
 use crate::app::lectures::state::{Bookmark, DemoPanel};
 use crate::app::open_run::{OpenRun, PlayheadState};
 use crate::app::own_clocks::ClocksForm;
 use crate::app::own_history::HistoryForm;
 use crate::app::own_ring::OwnRingCard;
-use crate::app::repair_offer::RepairOffer;
 use crate::app::risks::RiskPanel;
 use crate::app::time_travel::branches::branch_panel;
 use crate::app::verdicts::VerdictLine;
@@ -178,8 +178,8 @@ impl Model {
         verdicts::newest(&self.run, &self.depiction())
     }
 
-    pub(crate) fn repair_offer(&self) -> Option<RepairOffer> {
-        RepairOffer::of(&self.depiction(), &self.run.document)
+    pub(crate) fn cure_offer(&self) -> Option<CureOffer> {
+        CureOffer::of(&self.depiction(), &self.run)
     }
 
     pub(crate) fn timeline_overlay(&self, is_main_view: bool) -> Rc<TimelineOverlay> {

@@ -209,12 +209,14 @@ impl Editor {
         while self.drafts.len() < clients {
             self.add_client(world, selection);
         }
-        (self.readings, self.connecting) = (vec![None; clients], vec![None; clients]);
+        self.readings = vec![None; clients];
         for draft in &mut self.drafts {
             if draft.coordinator.is_some_and(|node| world.node(NodeId(node)).is_none()) {
                 Rc::make_mut(draft).is_assigned = true;
             }
         }
+        // The requests have new numbers, and any that is still ahead may fail over.
+        self.connecting = self.drafts.iter().map(|it| it.is_assigned.then_some(OpId(0))).collect();
         self.reassign_coordinators(world);
     }
 

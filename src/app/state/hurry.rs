@@ -17,7 +17,4 @@ pub(in crate::app) enum Goal {
     Recovery,
     /// Waits until no node suspects a peer that it can reach.
     Trust,
-    /// Waits until a replica's copy changes. The trace events before `unread` have been checked, and had no such
-    /// change.
-    Repair { unread: u32 },
 }

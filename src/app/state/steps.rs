@@ -47,6 +47,8 @@ pub(crate) struct StepRow {
     pub id: StepId,
     /// The step's number, as `export --steps` counts it.
     pub number: Option<usize>,
+    /// The words for a gap of a second or more before the step, such as "30 s later:".
+    pub gap: Option<String>,
     pub phrase: Phrase,
     /// The whole cart that a put writes, if the row's phrase names only a change such as "adds eggs".
     pub cart: Option<String>,

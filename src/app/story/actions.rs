@@ -2,7 +2,7 @@
 
 use crate::app::change::ChangeMsg;
 use crate::app::open_run::OpenRun;
-use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Msg, ShopMsg, WaitMsg};
+use crate::app::{ClientMsg, ClusterMsg, LoadMsg, MergeChoice, Msg, ShopMsg, WaitMsg};
 use crate::depiction::Action;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
@@ -67,6 +67,7 @@ impl Offered {
             Action::Restart => Self::for_nodes(world, &is(Health::Down), ClusterMsg::restart),
             Action::Pause => Self::for_nodes(world, &is(Health::Up), ClusterMsg::pause),
             Action::Resume => Self::for_nodes(world, &is(Health::Paused), ClusterMsg::resume),
+            Action::Slow => Self::for_nodes(world, &|_, _| !world.is_manual(), LoadMsg::ToggleSlow),
             Action::Wipe => Self::for_nodes(world, &|_, _| true, ClusterMsg::wipe),
             Action::CutOff => {
                 Self::for_nodes(world, &|_, _| true, |node| ClusterMsg::CutOff(vec![node]))
@@ -122,10 +123,10 @@ impl Offered {
         Self::Choices(world.clients().iter().filter(|it| fits(it)).map(choice).collect())
     }
 
-    fn for_nodes(
+    fn for_nodes<M: Into<Msg>>(
         world: &World,
         fits: &dyn Fn(NodeId, Health) -> bool,
-        msg: fn(u16) -> ClusterMsg,
+        msg: fn(u16) -> M,
     ) -> Self {
         let members = world.cluster().view.members.iter();
         let members = members.filter(|it| fits(**it, world.hosts()[usize::from(it.0)].health));

@@ -59,6 +59,7 @@ impl Known<'_> {
                 };
                 rows.push(StepRow {
                     number: logged.command.is_numbered().then_some(number),
+                    gap: step.and_then(|it| words::gap(&it.start)),
                     is_during: logged.at < busy_until,
                     request: request.map(|it| it.op.0),
                     cart: words::cart(step.and_then(RecordedStep::cart_change), &logged.command),
@@ -106,6 +107,7 @@ impl Known<'_> {
         let reason = words::skipped(blocker, preset, names, self.run.edge_world().names());
         StepRow {
             skipped: Some(reason),
+            gap: words::gap(&step.start),
             ..StepRow::new(step.id, words::row(&context, &step.command, &[]))
         }
     }
@@ -158,6 +160,7 @@ impl StepRow {
             old_result: None,
             verdict: None,
             skipped: None,
+            gap: None,
             is_during: false,
             request: None,
             events: 0..0,

@@ -55,6 +55,7 @@ mod tests {
             ("C crashes", Action::Kill),
             ("split", Action::Split),
             ("slow", Action::Link),
+            ("slow D", Action::Slow),
             ("slow one link", Action::Link),
             ("NTP", Action::Clock),
             ("wipe a disk", Action::Wipe),

@@ -4,7 +4,7 @@ use super::{Description, Original, StoryMsg};
 use crate::app::actions::faults::skew;
 use crate::app::document::Document;
 use crate::app::form_edit::FormEdit;
-use crate::app::outbox::Outbox;
+use crate::app::outbox::{Outbox, Refusal};
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::story::{Revised, StoryEditor};
@@ -13,6 +13,7 @@ use crate::checked::saturate;
 use crate::depiction::End;
 use crate::dynamo::ids::{ClientId, Endpoint};
 use crate::dynamo::policy::Knob;
+use crate::scenario::SetupEdit;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::setup::Setup;
@@ -128,6 +129,16 @@ impl StoryEditor<'_> {
         let Some(original) = self.editing().original() else { return Some(false) };
         let revised = original.with_setup(original.story().clone(), header);
         Some(self.reviser().replay_story(&original, revised).is_some())
+    }
+
+    /// Gives the selected key the position `number` in the setup.
+    pub(in crate::app) fn place_key(&mut self, number: i64) -> Option<()> {
+        let header = self.document.header();
+        let edited = header.scenario().edited(SetupEdit::KeyPosition(&self.selection.key, number));
+        let header = Rc::new(header.with(self.outbox.accept(edited.map_err(Refusal::from))?));
+        let original = self.editing().original()?;
+        let revised = original.with_setup(original.story().clone(), header);
+        self.reviser().replay_story(&original, revised)
     }
 
     pub(super) fn apply_from_now(&mut self) -> Option<()> {

@@ -5,7 +5,7 @@ use crate::app::document::{Description, Edit, Original, Revised};
 use crate::app::state::story_text::{Stamp, StoryText, TextChange, TextPanel, TypedSteps};
 use crate::app::story::{Outline, StoryEditor};
 use crate::app::{Panel, Tone};
-use crate::depiction::{Lock, StageView};
+use crate::depiction::Lock;
 use crate::load;
 use crate::notation::Reading;
 use crate::scenario::{Problem, ProblemKind};
@@ -91,10 +91,6 @@ impl StoryEditor<'_> {
             self.write_text();
         }
         *self.panel = Panel::Home;
-        // The ring shows only the last moment.
-        if self.selection.view == StageView::Ring && self.editing().lock().is_none() {
-            self.panel.show_view(StageView::Sequence, self.selection);
-        }
     }
 
     /// Fills the panel with the run's text.

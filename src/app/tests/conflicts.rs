@@ -124,7 +124,11 @@ fn a_client_whose_number_skipped_unseen_writes_is_told_to_get() {
     for client in [ALICE, ALICE, BOB] {
         request(&mut model, client, ClientMsg::Put);
     }
-    assert_eq!(*headline(&model), log::conflict_despite_counters(&node, ["Alice", "Bob"], "cart"));
+    let reason = log::despite_counters([&format!("{node}:2"), &format!("{node}:3")]);
+    assert_eq!(
+        *headline(&model),
+        log::conflict_despite_counters(["Alice", "Bob"], "cart", &reason)
+    );
     assert!(model.depiction().clients[1].context.is_empty());
     request(&mut model, BOB, ClientMsg::Put);
     let key = &model.drafts()[1].key;

@@ -92,3 +92,18 @@ fn a_demo_shows_the_nodes_that_its_requests_ask() {
     click(&mut model, TimeMsg::Cue);
     assert_eq!([ALICE, BOB].map(|client| shown(&model, client)), [Some(0), Some(2)]);
 }
+
+#[test]
+fn a_client_that_failed_over_stays_there_after_a_step_is_inserted() {
+    for inserter in [ALICE, BOB] {
+        let mut model = workbench("workbench");
+        request(&mut model, ALICE, ClientMsg::Put);
+        let after_put = model.time();
+        click(&mut model, ClusterMsg::Crash(2));
+        request(&mut model, BOB, ClientMsg::Get);
+        update(&mut model, TimeMsg::SeekTo(crate::time::SimTime(after_put.as_us() - 1)));
+        click(&mut model, Msg::Client(inserter, ClientMsg::Get));
+        update(&mut model, TimeMsg::JumpToEnd);
+        assert_eq!([&model, &workbench(&model.link())].map(|it| shown(it, BOB)), [Some(3); 2]);
+    }
+}

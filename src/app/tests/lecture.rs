@@ -204,7 +204,7 @@ fn a_stale_read_is_drawn_against_the_write_that_it_missed() {
 #[test]
 fn a_client_never_sees_the_cart_that_beat_its_put() {
     let model = after_cues(demo_named("fast-clock"), 1);
-    assert!(model.drafts()[1].items.iter().map(|it| &**it).eq(["bread", "jam"]));
+    assert!(model.drafts()[1].items.iter().map(|it| &**it).eq(["milk", "bread", "jam"]));
 }
 
 #[test]

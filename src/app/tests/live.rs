@@ -3,6 +3,9 @@
 use super::lecture::open;
 use crate::app::{ClientMsg, Model, Msg, Speed, TimeMsg, update};
 use crate::dynamo::message::Outcome;
+use proptest::prelude::Rng;
+use proptest::test_runner::{RngAlgorithm, TestRng};
+use std::rc::Rc;
 
 pub(super) const ALICE: u16 = 0;
 pub(super) const BOB: u16 = 1;
@@ -44,4 +47,17 @@ pub(super) fn replicas(model: &Model) -> Vec<u16> {
 
 pub(super) fn last_notice(model: &Model) -> Option<&str> {
     model.notices().last().map(|notice| &*notice.text)
+}
+
+/// Returns a source of random choices that is the same for each `seed`.
+pub(super) fn dice(seed: u8) -> TestRng {
+    TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32])
+}
+
+pub(super) fn pick<T: Clone>(dice: &mut TestRng, all: &[T]) -> T {
+    all[dice.next_u32() as usize % all.len()].clone()
+}
+
+pub(super) fn headline(model: &Model) -> Rc<str> {
+    Rc::clone(&model.depiction().headline.as_ref().expect("a headline").text)
 }

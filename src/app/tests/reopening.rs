@@ -4,7 +4,7 @@ mod examples;
 mod tab;
 mod typed_lines;
 
-use super::live::{ALICE, BOB, workbench};
+use super::live::{ALICE, BOB, pick, workbench};
 use crate::app::examples::LECTURE;
 use crate::app::story::{RowEdit, StoryMsg};
 use crate::app::{
@@ -130,11 +130,6 @@ impl Tab {
     }
 }
 
-fn pick<T: Clone>(random: &mut TestRng, all: &[T]) -> T {
-    all[random.next_u32() as usize % all.len()].clone()
-}
-
-/// Lists the lines of `text` that are still in the words of `STORY` and `TYPED_STEPS`.
 fn typed_lines(text: &str) -> Vec<&'static str> {
     let typed = |line| STORY.lines().chain(TYPED_STEPS).find(|it| *it == line);
     text.lines().filter_map(typed).collect()
@@ -323,4 +318,15 @@ fn a_damaged_place_leaves_the_run_whole() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(damaged));
     assert_eq!(shared(&model), shared(&tab.model));
+}
+
+#[test]
+fn the_first_undo_after_share_and_a_reload_takes_a_step_back() {
+    let mut tab = Tab::default();
+    tab.play(Msg::Client(ALICE, ClientMsg::Put));
+    tab.play(Msg::Client(BOB, ClientMsg::Get));
+    tab.address = Some(tab.model.link());
+    let mut reloaded = tab.reopened(Reopening::Reload);
+    reloaded.send(BranchMsg::Undo);
+    assert_eq!(reloaded.model.history().commands().len(), 1);
 }

@@ -13,7 +13,7 @@ fn open_shop() -> Model {
     model
 }
 
-fn watch(model: &mut Model, tenths: u32) {
+pub(super) fn watch(model: &mut Model, tenths: u32) {
     for _ in 0..tenths {
         update(model, TimeMsg::Frame(100_000));
     }

@@ -13,6 +13,8 @@ mod saved;
 mod slow_waits;
 mod text;
 mod typed;
+mod whole;
+mod why_agrees;
 
 use super::live::{ALICE, BOB, click, replicas, request, workbench};
 use crate::app::change::ChangeLine;
@@ -456,4 +458,19 @@ fn a_row_has_its_part_of_the_sequence_view() {
             reply >= sequence.window.left
         );
     }
+}
+
+#[test]
+fn a_slow_node_delays_a_put_that_needs_it() {
+    let duration = |is_slow: bool| {
+        let mut model = workbench("w=3&sloppy=off");
+        let Offered::Choices(nodes) = Offered::of(model.run(), Action::Slow) else { panic!() };
+        if is_slow {
+            click(&mut model, nodes[3].1.clone());
+        }
+        request(&mut model, ALICE, ClientMsg::Put);
+        let put = requests(&model).pop().expect("a put");
+        put.completed_at.expect("a reply").since(put.invoked_at)
+    };
+    assert!(duration(true) > duration(false));
 }

@@ -11,6 +11,7 @@ use crate::dynamo::policy::{Knob, KnobValue};
 use crate::sim::traffic::Traffic;
 use crate::sim::world::RECOVERY_MAX;
 use crate::text::log;
+use crate::text::page::ring::Errand;
 use crate::text::page::switched_off;
 
 const STRICT: &str = "preset=dynamo&nodes=6&n=3&r=2&w=2&sloppy=off";
@@ -114,7 +115,7 @@ fn with_stale_replica(link: &str) -> (Model, u16) {
 }
 
 #[test]
-fn play_stops_on_the_next_repair_and_names_its_source() {
+fn play_waits_for_the_next_repair_and_names_it() {
     let (mut model, victim) = with_stale_replica(STRICT);
     click(&mut model, TimeMsg::Play);
     assert_eq!(last_notice(&model), Some(&*log::no_repair(Forecast::OutOfReach)));
@@ -123,9 +124,8 @@ fn play_stops_on_the_next_repair_and_names_its_source() {
     let headline = model.depiction().headline.clone().expect("a headline");
     assert!(matches!(headline.question, Some(Question::CatchUp { node, .. }) if node.0 == victim));
     let name = |node: &u16| model.history().world().names().node(NodeId(*node)).to_string();
-    let from = |source| log::mended_by(&name(&victim), &name(source), &model.drafts()[0].key);
-    assert!(replicas(&model)[..2].iter().any(|source| *headline.text == from(source)));
-    // The exchange is still under way, but the next action plays.
+    let repair = log::with_repair("", Errand::AntiEntropy, &[name(&victim)]).expect("a repair");
+    assert!(headline.text.ends_with(&repair), "{}", headline.text);
     assert_eq!(request(&mut model, BOB, ClientMsg::Get), Outcome::Ok);
     click(&mut model, TimeMsg::Play);
     assert_eq!(last_notice(&model), Some(&*log::no_repair(Forecast::Agreed)));

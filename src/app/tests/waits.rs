@@ -148,18 +148,19 @@ fn a_wait_without_repair_offers_the_anti_entropy_that_we_switched_off() {
     assert!(matches!(first, Some(Change::Rule(Rule::AntiEntropy(_)))), "{first:?}");
 
     assert!(headline(&model).text.ends_with("We switched anti-entropy off."));
-    let [switch, play] = model.repair_offer().expect("an offer").messages;
+    let messages = model.cure_offer().expect("an offer").messages;
+    let [switch, play] = messages.try_into().expect("two messages");
     update(&mut model, switch);
     super::live::click(&mut model, play);
     assert!(!model.depiction().stage.nodes[usize::from(wiped.0)].holds.is_empty());
-    assert!(model.repair_offer().is_none());
+    assert!(model.cure_offer().is_none());
 }
 
 #[test]
 fn a_system_that_runs_no_anti_entropy_names_it_but_gets_no_offer() {
     let (model, _) = after_wipe_and_wait("preset=cassandra");
     assert_eq!(headline(&model).cure, Some(Cure::AntiEntropy));
-    assert!(model.repair_offer().is_none());
+    assert!(model.cure_offer().is_none());
 }
 
 #[test]

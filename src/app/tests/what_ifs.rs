@@ -93,7 +93,7 @@ fn a_corrected_clock_replays_the_write_that_it_stamped() {
     update(&mut model, TimeMsg::Cue);
     assert_eq!(model.history().world().next_op(), OpId(0), "Alice hasn't put yet");
     click(&mut model, TimeMsg::Frame(0));
-    assert_eq!(ending(model), Contrast::Loss { op: OpId(1), is_lost: false });
+    assert_eq!(ending(model), Contrast::Loss { op: OpId(2), is_lost: false });
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_drifting_clock_is_corrected_after_the_wait() {
     for cues in [1, 2] {
         let mut model = after_cues(demo_named("drift"), cues);
         update(&mut model, ClusterMsg::set_clock(End::Node(0), 0));
-        assert_eq!(ending(model), Contrast::Loss { op: OpId(2), is_lost: false }, "{cues}");
+        assert_eq!(ending(model), Contrast::Loss { op: OpId(3), is_lost: false }, "{cues}");
     }
 }
 

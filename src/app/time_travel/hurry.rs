@@ -1,5 +1,5 @@
-//! Fast-forwards through idle time while the cluster recovers from an outage, or until the next repair. The time that
-//! passes is ordinary time in the run.
+//! Fast-forwards through idle time while the cluster recovers from an outage, or until the next repair. A recovery is
+//! part of the step that ended the outage. The time until a repair is a step of its own.
 
 use super::play::JUMP_MAX;
 use crate::app::lectures::progress::Cues;
@@ -7,8 +7,9 @@ use crate::app::state::hurry::{Goal, Hurry};
 use crate::app::state::notices::Topic;
 use crate::app::time_travel::play::RunPlayer;
 use crate::app::{TimeMsg, Tone};
-use crate::check::forecast::{Forecast, forecast};
+use crate::check::forecast::{Forecast, forecast, next_repair};
 use crate::dynamo::policy::Knob;
+use crate::sim::command::Command;
 use crate::sim::world::RECOVERY_MAX;
 use crate::text::log;
 use crate::text::page::switched_off;
@@ -63,18 +64,20 @@ impl RunPlayer<'_> {
         self.hurry_on(RECOVERY_MAX, JUMP_MAX);
     }
 
-    /// Fast-forwards playback to the next repair. If none will come, pauses and says why.
+    /// Adds a wait that ends with the second of the next repair. If none will come, pauses and says why.
     pub(super) fn await_repair(&mut self) {
         let world = self.document.world();
         let may_wait = self.may_hurry() && !self.mode.is_lesson();
         let coming = if may_wait { forecast(world) } else { Forecast::NoData };
         if let Forecast::Within(length) = coming {
-            let goal = Goal::Repair { unread: world.trace_length() };
-            self.playback.hurry = Some(Hurry {
-                goal,
-                since: self.document.time(),
-                limit: self.document.time() + length,
-            });
+            let now = self.document.time();
+            let repair = next_repair(world, self.document.history().new_trace(), now + length);
+            let seconds = repair.since(now).as_us().div_ceil(1_000_000).max(1);
+            if self.apply_at_playhead(vec![Command::Wait(SimDuration::from_s(seconds))]) {
+                self.outbox.remember();
+            } else {
+                self.playback.pause();
+            }
             return;
         }
         self.playback.pause();
@@ -141,16 +144,6 @@ impl RunPlayer<'_> {
                 let is_over = self.document.time() >= limit
                     || world.next_lapse(self.document.time()).is_none();
                 self.playback.hurry.take_if(|_| is_over);
-                return;
-            }
-            Goal::Repair { unread } if self.document.has_repaired_since(unread) => {
-                self.playback.hold();
-                log::repaired_after(passed)
-            }
-            Goal::Repair { .. } if self.document.time() >= limit => log::not_repaired_after(passed),
-            Goal::Repair { .. } => {
-                let goal = Goal::Repair { unread: world.trace_length() };
-                self.playback.hurry = Some(Hurry { goal, since, limit });
                 return;
             }
         };

@@ -94,6 +94,7 @@ impl Motion<'_> {
         let world = self.document.world();
         let is_idle = world.is_quiet()
             && !world.is_spreading()
+            && world.wait_end().is_none()
             && !self.is_performing()
             && self.playback.hurry.is_none();
         // A lesson's script decides how long the nodes wait.

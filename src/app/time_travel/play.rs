@@ -157,6 +157,8 @@ impl RunPlayer<'_> {
             .motion()
             .traffic_pace()
             .map(|pace| self.document.time() + SimDuration::from_us(left * pace));
+        let kill = self.coming_kill().filter(|(at, _)| Some(*at) <= real_until);
+        let real_until = kill.as_ref().map(|(at, _)| *at).or(real_until);
         for _ in 0..STEPS_MAX {
             self.follow_hurry();
             // Another cue can begin at the same instant.
@@ -189,6 +191,12 @@ impl RunPlayer<'_> {
                 self.stop();
                 break;
             }
+        }
+        if let Some((at, command)) = kill
+            && self.document.time() == at
+            && !self.playback.is_paused()
+        {
+            self.kill_at_random(command);
         }
         self.close_shop_if_full();
         self.apply_completed_reads();

@@ -56,6 +56,8 @@ fn failures(risk: Risk, count: usize, roles: &Roles) -> Vec<Candidate> {
         // Another data center doesn't serve a local request, so its client can only try a dead node.
         let can_serve = |it: &NodeId| !(level.is_local() && is_far(it));
         let via = roles.all_but(down).into_iter().filter(can_serve).min_by_key(is_far);
+        // A follower would refuse the request even while the leader is up.
+        let via = via.filter(|_| cause != Cause::NoLeader);
         candidates.push(request(cause, down, via.unwrap_or(first)));
     }
     candidates

@@ -95,7 +95,7 @@ fn shown(candidate: &Candidate, roles: &Roles) -> Story {
 }
 
 /// Returns true if the run's last request, or its key, shows that `risk` has happened.
-fn is_convicted(risk: Risk, run: &History, ledger: &Ledger) -> bool {
+pub(super) fn is_convicted(risk: Risk, run: &History, ledger: &Ledger) -> bool {
     let (world, Some(last)) = (run.edge_world(), ledger.iter().next_back()) else { return false };
     let key = world.names().key(last.key);
     let first = initial(run.commands(), key);

@@ -1,6 +1,7 @@
 //! Compares the answers with the textbook. `attack` tries to beat them, and `app::risks` replays their examples.
 
 mod attack;
+mod causes;
 
 use super::{Assessment, Fault, RiskAnswer, Survey};
 use crate::dynamo::ids::NodeId;

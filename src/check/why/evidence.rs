@@ -1,5 +1,6 @@
 //! The data that **Why?** captures from the run when the question is asked.
 
+use super::onset::Onset;
 use super::{Answer, Question};
 use crate::check::merging::Updates;
 use crate::dynamo::ids::{Key, KeyId, OpId};
@@ -10,7 +11,7 @@ use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
-use crate::sim::story::{CartChange, STEPS_MAX};
+use crate::sim::story::{CartChange, EVENTS_MAX, STEPS_MAX};
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
 use crate::sort::Gather;
@@ -47,6 +48,7 @@ pub(crate) struct Scripted {
     pub op: Option<OpId>,
     /// The message that the command delivered, dropped or held.
     pub flight: Option<Rc<Flight>>,
+    pub onset: Onset,
     /// The request whose reply came right before the command.
     pub after: Option<OpId>,
     /// The earlier request whose reply supplies this command's context, if the command names one.
@@ -138,6 +140,11 @@ impl Evidence {
             .unwrap_or(self.world.trace_length())
     }
 
+    /// Returns true if the request had ended before this trace event.
+    pub fn had_ended(&self, op: OpId, event: u32) -> bool {
+        self.ledger.get(op).and_then(|it| it.completed_event).is_some_and(|end| end < event)
+    }
+
     pub fn command_of(&self, op: OpId) -> Option<&Scripted> {
         self.script.iter().rfind(|scripted| scripted.op == Some(op))
     }
@@ -163,9 +170,11 @@ fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
         .gather();
     let is_story = history.done().len() <= STEPS_MAX && history.world().shop().is_none();
     let mut ops = (0..).map(OpId);
-    let mut script = Vec::new();
+    let mut script = Vec::<Scripted>::new();
+    let is_short = is_story && history.cursor().0 <= EVENTS_MAX;
     let events = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Commanded(_)));
-    for (event, Logged { command, after, .. }) in events.zip(history.commands()) {
+    for (event, logged) in events.zip(history.commands()) {
+        let Logged { command, after, .. } = logged;
         let (op, flight) = match **command {
             Command::Invoke(_) | Command::Seed(_) | Command::Fill(_) => (ops.next(), None),
             Command::Deliver(id) | Command::Drop(id) | Command::Handle(id, _) => {
@@ -183,12 +192,19 @@ fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
             (Some(op), Command::Invoke(write)) => history.named_contexts().source(op, write),
             _ => None,
         };
+        let previous = script.last().map(|it| (&history.commands()[script.len() - 1], &it.onset));
+        let onset = if is_short {
+            Onset::of(history, logged, after.is_some(), previous)
+        } else {
+            Onset::OnTime
+        };
         script.push(Scripted {
             event,
             at,
             command,
             op,
             flight,
+            onset,
             after,
             context_source,
             cart_change,

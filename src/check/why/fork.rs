@@ -1,6 +1,7 @@
 //! Replays a run with one change, starting just before the change first has an effect.
 
 mod basis;
+mod pace;
 mod reading;
 mod start;
 mod withheld;
@@ -22,6 +23,7 @@ use crate::sim::trace::{Trace, place};
 use crate::sim::traffic::visit_of;
 use crate::sim::world::{Health, World};
 use crate::time::{SimDuration, SimTime};
+use pace::Pace;
 use reading::Reading;
 use start::{first_change, undoes_backed_up_write};
 use std::collections::BTreeMap;
@@ -86,7 +88,11 @@ enum Move<'a> {
     Deliver(FlightId),
     /// Delivers or drops a replayed message. Holds (the original's index in `Fork::awaited`, the replayed message).
     Handle(usize, Rc<Flight>),
-    Replay(&'a Scripted),
+    /// Lets time pass, without an event, until a moment at which the cluster may have settled.
+    Rest(SimTime),
+    /// Sets the time of the next command.
+    Schedule(SimTime),
+    Replay(&'a Scripted, SimTime),
     /// Drops or delays a replayed message, so that it's lost or arrives just as in the original run. This repeats that
     /// run's random draw.
     RepeatDraw,
@@ -113,8 +119,7 @@ pub(super) struct Fork {
     next: usize,
     commands: Vec<(SimTime, Rc<Command>)>,
     ops: BTreeMap<OpId, OpId>,
-    /// How far this replay's commands lag behind the original run's, because it has waited for a slower request.
-    delay: SimDuration,
+    pace: Pace,
     /// The original run's messages that this replay must still deliver or drop, as part of its change.
     awaited: Vec<Rc<Flight>>,
 }
@@ -151,7 +156,7 @@ impl Fork {
             is_hopeless: run.world.shop().is_some() && events > TRAFFIC_EVENTS_MAX
                 || undoes_backed_up_write(run, &change),
             ledger: Ledger::default(),
-            delay: SimDuration::ZERO,
+            pace: Pace::after(shared, run.script.get(next), world.trace_length()),
             aftermath: Aftermath::of(history, run, &change),
             absentees: Absentees::of(history, &run.script, &change),
             draws: (change.undo().filter(|undo| undo.keeps_draws))
@@ -211,61 +216,57 @@ impl Fork {
         if self.is_hopeless || self.world.steps() > 2 * run.world.steps() + EXTRA_STEPS_MAX {
             return Progress::GaveUp;
         }
-        let (next, delayed) = self.next_move(run);
-        match next {
+        match self.next_move(run) {
             Some(Move::Step) => self.step(),
+            Some(Move::Rest(until)) => self.pace.rest_until(until),
+            Some(Move::Schedule(at)) => self.pace.due = Some(at),
             Some(Move::Deliver(id)) => self.apply_now(Command::Deliver(id)),
             Some(Move::Handle(place, flight)) => self.handle_awaited(place, &flight),
-            Some(Move::Replay(scripted)) => self.replay(scripted, run),
+            Some(Move::Replay(scripted, at)) => self.replay(scripted, at, run),
             Some(Move::RepeatDraw) => self.repeat_draw(),
             None => return Progress::Finished,
-        }
-        if let Some(due) = delayed {
-            self.delay = self.delay.max(self.world.now().since(due));
         }
         Progress::Running
     }
 
-    /// Returns the next move of the fork, or `None` if it's finished. If the move makes a command wait, the second value
-    /// says when that command was due in the original run.
-    fn next_move<'a>(&self, run: &'a Evidence) -> (Option<Move<'a>>, Option<SimTime>) {
-        if let Some(now) = self.step_by(self.world.now()).or_else(|| self.awaited_move()) {
-            return (Some(now), None);
+    /// Returns the next move of the fork, or `None` if it's finished.
+    fn next_move<'a>(&self, run: &'a Evidence) -> Option<Move<'a>> {
+        let now = self.world.now();
+        if let Some(urgent) = self.step_by(now).or_else(|| self.awaited_move()) {
+            return Some(urgent);
         }
         if self.draws.as_ref().is_some_and(|draws| !draws.corrections.is_empty()) {
-            return (Some(Move::RepeatDraw), None);
+            return Some(Move::RepeatDraw);
         }
         let asked = run.question.op().filter(|_| matches!(run.question, Question::Reply(_)));
         if asked.is_some_and(|op| self.outcome(op).is_some()) {
-            return (None, None);
+            return None;
         }
-        let next = run.script.get(self.next);
-        let (event, at) = next.map_or((u32::MAX, run.now), |next| (next.event, next.at));
-        if let Some(step) = self.step_by(at + self.delay) {
-            return (Some(step), None);
-        }
-        let had_ended = |op: &OpId| {
-            run.ledger.get(*op).and_then(|op| op.completed_event).is_some_and(|end| end < event)
+        let Some(next) = run.script.get(self.next) else {
+            let slowed = self.change.slowed_request().filter(|op| visit_of(*op).is_none());
+            let mut ended =
+                slowed.into_iter().chain(asked).filter(|op| run.had_ended(*op, u32::MAX));
+            return (self.step_by(run.now + self.pace.delay()))
+                .or_else(|| ended.find_map(|op| self.move_toward_end(op, run)))
+                .or_else(|| if asked.is_none() { self.move_toward_quiet(run) } else { None });
         };
-        // A script that waited for a reply would wait for it in the fork too.
-        let awaited = self.change.undo().and(next).and_then(|next| next.after);
-        let slowed = (self.change.slowed_request().or(awaited))
-            .filter(|op| visit_of(*op).is_none() && had_ended(op));
-        let basis = next.and_then(|next| self.basis(next, run));
-        let source = next.and_then(|next| next.context_source).filter(had_ended);
-        let wait = slowed
-            .into_iter()
-            .chain(basis)
-            .chain(source)
-            .find_map(|op| self.move_toward_end(op, run));
-        match (wait, next, asked) {
-            (Some(wait), ..) => (Some(wait), Some(at)),
-            (None, Some(next), _) => (Some(Move::Replay(next)), None),
-            (None, None, Some(op)) => {
-                (self.move_toward_end(op, run).filter(|_| had_ended(&op)), None)
-            }
-            (None, None, None) => (self.move_toward_quiet(run), None),
+        let Some(due) = self.pace.due else { return Some(self.move_toward_onset(next)) };
+        if let Some(step) = self.step_by(due) {
+            return Some(if self.is_about_to_miss_message(run) {
+                Move::Replay(next, now)
+            } else {
+                step
+            });
         }
+        let had_ended = |op: &OpId| run.had_ended(*op, next.event);
+        // Even where times are kept, a command needs the replies that it builds on.
+        let slowed = (self.change.slowed_request().or(self.change.undo().and(next.after)))
+            .filter(|op| visit_of(*op).is_none() && had_ended(op));
+        let source = next.context_source.filter(had_ended);
+        let mut needed = slowed.into_iter().chain(self.basis(next, run)).chain(source);
+        needed
+            .find_map(|op| self.move_toward_end(op, run))
+            .or(Some(Move::Replay(next, due.max(now))))
     }
 
     /// Returns the next move that runs this replay until it's idle, or `None` if the original run didn't end idle. Also
@@ -277,7 +278,7 @@ impl Fork {
         if matches!(run.question, Question::Suspicion { .. }) || !run.world.is_quiet() {
             return None;
         }
-        let mut end = run.now + self.delay;
+        let mut end = run.now + self.pace.delay();
         if let Change::Rule(Rule::AntiEntropy(every)) = self.change {
             // A quiet run stops at once, but every node needs a round with each of its peers.
             end += SimDuration::from_us(every.as_us() * (self.world.hosts().len() as u64 + 1));
@@ -311,12 +312,13 @@ impl Fork {
         }
     }
 
-    fn replay(&mut self, scripted: &Scripted, run: &Evidence) {
+    fn replay(&mut self, scripted: &Scripted, at: SimTime, run: &Evidence) {
         self.next += 1;
+        self.pace.pass(scripted, at);
         if let Change::Promote(op, node) = self.change
             && scripted.op == Some(op)
         {
-            self.apply(scripted.at + self.delay, Command::Promote(node, true));
+            self.apply(at, Command::Promote(node, true));
             self.run_due_events();
         }
         if let Some(mut command) = self.translate(scripted) {
@@ -324,10 +326,10 @@ impl Fork {
                 && let Some(in_run) = scripted.op.and_then(|op| run.ledger.get(op))
             {
                 draws.renumber(self.world.next_op(), in_run.op);
-                repeat_pick(request, in_run, &self.world, scripted.at + self.delay);
+                repeat_pick(request, in_run, &self.world, at);
             }
             self.ops.extend(scripted.op.map(|op| (op, self.world.next_op())));
-            self.apply(scripted.at + self.delay, command);
+            self.apply(at, command);
         }
     }
 
@@ -433,6 +435,7 @@ impl Fork {
         let command = Rc::new(command);
         self.world.apply(at, &command, &mut self.trace);
         self.read_events();
+        self.pace.settling.note(self.world.now(), &command);
         self.commands.push((self.world.now(), command));
     }
 
@@ -453,7 +456,7 @@ impl Fork {
             run.question.in_fork(&self.world, op).and_then(|it| self.absentees.question(it));
         let end = match run.question {
             Question::Reply(_) => self.world.now(),
-            _ => self.world.now().max(run.now + self.delay),
+            _ => self.world.now().max(run.now + self.pace.delay()),
         };
         let answer =
             question.map_or(Answer::Absent, |it| it.answer(&self.ledger, &self.world, end));
@@ -484,11 +487,10 @@ impl Fork {
             slower_by: SimDuration::from_us(fork_us.saturating_sub(run_us)),
             faster_by: SimDuration::from_us(run_us.saturating_sub(fork_us)),
             rerouted_to: self.detour(run),
-            delay: self.delay,
-            awaited: self
-                .change
-                .slowed_request()
-                .filter(|op| self.delay > SimDuration::ZERO && Some(*op) != run.question.op()),
+            delay: self.pace.delay(),
+            awaited: self.change.slowed_request().filter(|op| {
+                self.pace.delay() > SimDuration::ZERO && Some(*op) != run.question.op()
+            }),
             failed: succeeded.map(|op| op.op).filter(fails).collect(),
             commands: std::mem::take(&mut self.commands),
             ops: std::mem::take(&mut self.ops),

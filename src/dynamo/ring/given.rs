@@ -29,7 +29,7 @@ impl GivenRing {
     }
 
     /// Converts a number on the given ring to a `Position`. The ring's lowest number, `self.from`, maps to zero.
-    fn position(&self, number: i64) -> Position {
+    pub(crate) fn position(&self, number: i64) -> Position {
         Position(start(number.abs_diff(self.from).into(), self.size()))
     }
 

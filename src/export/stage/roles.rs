@@ -134,6 +134,7 @@ fn piece_paint(role: Role, colors: &Palette) -> Option<Paint> {
     let arrow = |role| Paint::line(colors.tint(colors.message(role).0, 62), 17);
     Some(match role {
         Role::Disc | Role::ChipPlain => outline(colors.muted, 13),
+        Role::Disputed => Paint::line(colors.ink, 15),
         Role::DiscReplica | Role::Pin => Paint::solid(colors.ink),
         Role::DiscStandIn => outline(colors.warn_line, 30),
         Role::DiscDown => {

@@ -1,6 +1,7 @@
 //! Writes the lines before the first step.
 
 use crate::depiction::StageView;
+use crate::dynamo::message::Message;
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Level;
 use crate::notation::setup::is_usual_for_node;
@@ -8,6 +9,7 @@ use crate::scenario::{Scenario, SetupEdit, format, json, letter_name};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::setup::Setup;
+use crate::sim::trace::TraceEvent;
 use crate::text::forms::{self, quoted, settings};
 use crate::text::notation as words;
 use crate::text::page::{self, setup};
@@ -50,6 +52,25 @@ pub(super) fn idle_rounds(scenario: &Scenario, run: &History) -> Option<String> 
     if plays_them { Some(field("skip_idle_rounds", &false)) } else { None }
 }
 
+/// Returns true if the scenario places keys only where the workbench places its own.
+pub(super) fn has_usual_place(scenario: &Scenario) -> bool {
+    let workbench = Scenario::of_workbench();
+    let usual = workbench.setup().positions.keys();
+    scenario.setup().positions.keys().iter().all(|own| usual.iter().any(|it| it.1 == own.1))
+}
+
+/// Returns true if `scenario` is a prepared one that leaves the shape of its Merkle trees to the preset, and `run` compares
+/// none. In a run of the user's own, that shape may be their choice.
+pub(super) fn has_unused_trees(scenario: &Scenario, run: &History) -> bool {
+    let head = scenario.head();
+    let mut flights = run.whole_trace().iter().filter_map(TraceEvent::flight);
+    head.about.is_some()
+        && head.cluster.as_ref().is_none_or(|it| it.merkle_tree.is_none())
+        && scenario.view() != Some(StageView::Repair)
+        && !run.commands().iter().any(|it| matches!(*it.command, Command::Set(_)))
+        && !flights.any(|it| matches!(it.envelope.message, Message::Compare { .. }))
+}
+
 /// Returns the line that places `key`, in quotes if it could be read as a node.
 fn key_position(key: &str, position: i64, nodes: &[Rc<str>]) -> String {
     let is_node_name = key != "x" && nodes.iter().any(|it| it.eq_ignore_ascii_case(key));
@@ -58,7 +79,7 @@ fn key_position(key: &str, position: i64, nodes: &[Rc<str>]) -> String {
     words::positions(&name, &[position])
 }
 
-pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
+pub(super) fn lines(scenario: &Scenario, detail: Detail, omits_trees: bool) -> Vec<String> {
     let (own, head) = (scenario.setup(), scenario.head());
     // Reading rewrites a cluster as its differences from the preset.
     let rewritten =
@@ -94,6 +115,9 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
             policy.fit_to_clients();
             policy.coordinator = coordinator;
         }
+        if omits_trees {
+            policy.merkle_tree = own.policy.merkle_tree;
+        }
         first.extend(settings(&policy, &own.policy));
         others.extend(cluster.leader.as_deref().map(words::leader));
         let places = cluster.positions.iter().flatten().filter(|_| detail >= Detail::WithPlaces);
@@ -110,7 +134,7 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
     others.extend((own.seed != usual.setup().seed).then(|| words::seed(own.seed)));
     if let (Some(network), Some(given)) = (&own.network, &head.network) {
         let in_words = forms::network(usual.setup().network.as_ref(), network);
-        match in_words.filter(|_| network.remote_latency.is_none()) {
+        match in_words {
             _ if own.network == usual.setup().network => {}
             Some(changes) => others.push(words::network(&changes)),
             None => others.push(field("network", given)),

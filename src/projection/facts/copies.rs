@@ -140,7 +140,7 @@ impl<'a> Copies<'a> {
             self.all.iter().filter(|it| !it.is_hint).flat_map(|it| &it.record.siblings);
         let has_duplicate =
             stored.any(|it| it.origin != version.origin && it.value == version.value);
-        if has_duplicate || is_merge && !is_old {
+        if has_duplicate || is_merge && !is_old || self.live.keeps_clocks() {
             value.clock = self.live.value_in(self.source, version, copy.record, true).clock;
         }
         let kept_for =

@@ -11,6 +11,7 @@ use crate::projection::views::ViewMoment;
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};
+use crate::sim::world::Health;
 use crate::text::page::ring::Errand;
 
 /// The most trace events to scan for one picture, except in a lesson. The limit is needed because gossip can add any number
@@ -29,6 +30,8 @@ pub(crate) struct Hop {
     pub loss: Option<Loss>,
     /// How far the message got, in thousandths of the distance to its receiver.
     pub gone: u16,
+    /// Whether it was lost at a dead node, and the request has since tried another. Only its cross stays.
+    pub is_abandoned: bool,
 }
 
 impl Hop {
@@ -42,6 +45,7 @@ impl Hop {
             is_error: matches!(message, Message::Reply(reply) if reply.outcome != Outcome::Ok),
             loss: None,
             gone: Flight::WHOLE_WAY,
+            is_abandoned: false,
         }
     }
 
@@ -95,8 +99,21 @@ impl KeptHops {
     }
 
     fn keep(&mut self, hop: Hop) {
-        self.hops.retain(|other| !other.joins(&hop));
+        // One cross marks a dead node, however often it was tried.
+        self.hops.retain(|other| !(other.joins(&hop) || other.is_abandoned && other.to == hop.to));
         self.hops.push(hop);
+    }
+
+    /// Reduces each attempt that ended at a dead node to a cross, because the next attempt has begun.
+    fn abandon_losses(&mut self, moment: ViewMoment<'_>) {
+        let hosts = moment.history.world().hosts();
+        let is_dead = |end| matches!(end, Endpoint::Node(node) if hosts[usize::from(node.0)].health == Health::Down);
+        let failed = Vec::from_iter(self.hops.extract_if(.., |hop| {
+            hop.loss == Some(Loss::Down) && !hop.is_abandoned && is_dead(hop.to)
+        }));
+        for hop in failed {
+            self.keep(Hop { is_abandoned: true, gone: Flight::WHOLE_WAY, ..hop });
+        }
     }
 
     fn read_request(
@@ -142,7 +159,22 @@ impl KeptHops {
                     is_error: false,
                     loss,
                     gone: Flight::WHOLE_WAY,
+                    is_abandoned: false,
                 });
+            }
+            // A lesson's words may point at a failed attempt.
+            _ if moment.extras.purpose.is_lesson() => {}
+            TraceKind::Sent(flight)
+                if is_own(flight) && role(&flight.envelope.message) != FlightRole::Reply =>
+            {
+                self.abandon_losses(moment);
+            }
+            TraceKind::Connects(connection) if connection.op == request.op => {
+                self.abandon_losses(moment);
+            }
+            TraceKind::AsksAnother(again, _) if again.op == request.op => {
+                self.abandon_losses(moment);
+                self.hops.retain(|hop| hop.is_abandoned || hop.role == FlightRole::Repair);
             }
             _ => {}
         }

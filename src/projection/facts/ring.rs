@@ -1,12 +1,14 @@
 //! The facts that rarely change: the tokens, the key's position among them, and a partition's sides.
 
 use super::{Facts, NodeRow};
-use crate::depiction::{NodeLook, NodeState, Withheld};
+use crate::depiction::{HeldKey, NodeLook, NodeState, Withheld};
 use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
 use crate::dynamo::policy::Repeats;
 use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::given::GivenRing;
-use crate::projection::shop::{Outage, on_stage};
+use crate::projection::ring::has_ring;
+use crate::projection::shop::{Outage, SavedShare, on_stage};
+use crate::projection::view::Selection;
 use crate::projection::views::ViewMoment;
 use crate::sim::history::History;
 use crate::sim::traffic::Shop;
@@ -47,6 +49,12 @@ pub(crate) struct RingFacts {
     pub key_name: Rc<str>,
     /// The key's position as a number, if the scenario file specified the ring by numbers.
     pub key_number: Option<i64>,
+    /// Whether the scenario gives the key its position, which then isn't its hash.
+    pub is_key_placed: bool,
+    /// The ring's numbers, if the user can drag the key to another.
+    pub dial: Option<Rc<GivenRing>>,
+    /// Set while the user drags the key, with the position that it came from.
+    pub held_key: Option<(HeldKey, Position)>,
     /// The ring as the scenario file specified it, if its numbers are shown.
     pub numbered: Option<Rc<GivenRing>>,
     /// Whether the key's label says that its number is a hash.
@@ -89,6 +97,11 @@ impl RingFacts {
             key,
             key_name: Rc::default(),
             key_number: world.positions().number_at(key.position),
+            // A lesson's positions stand for hashes.
+            is_key_placed: world.positions().has_key(&selection.key)
+                && !moment.extras.purpose.is_lesson(),
+            dial: None,
+            held_key: selection.held_key.map(|it| (it, world.names().position_of(&selection.key))),
             numbered: world.positions().numbered_ring().cloned(),
             spells_hash: moment.extras.focus.explains_placement,
             replicas: Vec::new(),
@@ -101,7 +114,7 @@ impl RingFacts {
             active_clients: active_clients(facts),
             has_shoppers: facts.clients.len() > world.clients().len(),
             blocked: facts.blocked.clone(),
-            shop: on_stage(history).map(|shop| ShopFacts::of(world, shop)),
+            shop: on_stage(history).map(|shop| ShopFacts::of(history, shop, selection)),
         };
         if found.has_virtual_nodes() {
             let is_to_scale = found.numbered.is_some() || found.shop.is_some();
@@ -113,6 +126,12 @@ impl RingFacts {
         }
         if !found.key_name.is_empty() && moment.omitted.answer != Some(Withheld::Replicas) {
             found.replicas.clone_from(&facts.replicas);
+            let is_movable = selection.offers_settings
+                && moment.omitted.answer.is_none()
+                && found.tokens != Tokens::Magnified
+                && found.ring.fixed_walk(key.id).is_none()
+                && has_ring(world);
+            found.dial = world.positions().given_ring().filter(|_| is_movable).cloned();
         }
         found
     }
@@ -206,32 +225,16 @@ fn active_clients(facts: &Facts) -> Vec<usize> {
 pub(crate) struct ShopFacts {
     sides: Vec<Outage>,
     pub carts: Vec<Key>,
-    /// The latest second in which every visit has ended.
-    pub settled: Option<SettledSecond>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct SettledSecond {
-    pub number: u64,
-    pub visits: u32,
-    pub saved: u32,
+    /// `None` until a visit has ended in the seconds that count.
+    pub saved: Option<SavedShare>,
 }
 
 impl ShopFacts {
-    fn of(world: &World, shop: &Shop) -> Self {
-        let this_second = world.now().as_us() / 1_000_000;
-        let settled = shop.seconds().iter().rfind(|second| {
-            let ended = second.totals.saved + second.totals.not_saved;
-            second.number < this_second && ended > 0 && ended == second.totals.visits
-        });
+    fn of(history: &History, shop: &Shop, selection: &Selection) -> Self {
         Self {
-            sides: Outage::by_side(world),
+            sides: Outage::by_side(history.world()),
             carts: shop.carts().collect(),
-            settled: settled.map(|it| SettledSecond {
-                number: it.number,
-                visits: it.totals.visits,
-                saved: it.totals.saved,
-            }),
+            saved: SavedShare::of(history, selection),
         }
     }
 

@@ -34,7 +34,6 @@ impl<'a> Headlines<'a> {
                 return self
                     .deleted_but_back(op)
                     .or_else(|| self.with_unreachable_holders(operation, pin))
-                    .or_else(|| self.with_counted_stand_ins(op, pin))
                     .or_else(|| self.read_of_unconfirmed(op, pin));
             }
             Outcome::Unknown => {
@@ -129,24 +128,6 @@ impl<'a> Headlines<'a> {
         let cause = elsewhere.or(self.faults_between(read.coordinator?.into(), holders))?;
         let (first, rest) = page::workbench::split(&pin.text);
         Some(format!("{first} {cause}{rest}"))
-    }
-
-    /// Explains a stale read that missed a put only because stand-ins counted toward a quorum. Without them, the two
-    /// quorums would have overlapped.
-    fn with_counted_stand_ins(self, op: OpId, pin: &Pin) -> Option<String> {
-        let (ledger, world) = (&self.index.ledger, self.history.world());
-        let (read, put) = (ledger.get(op)?, ledger.get(self.index.stale.get(&op)?.missed.write)?);
-        let policy = &world.cluster().policy;
-        let counted = || put.told_by.iter().chain(&read.told_by);
-        let is_shared = put.told_by.iter().any(|it| !it.is_stand_in() && read.told_by.contains(it));
-        let mut stand_ins =
-            by_number(counted().filter(|it| it.is_stand_in()).map(|it| it.holder).collect());
-        stand_ins.dedup();
-        let exceeds_n = policy.quorum.overlap() > 0 && counted().count() > policy.quorum.n.into();
-        (exceeds_n && policy.hints_count && !is_shared && !stand_ins.is_empty()).then(|| {
-            let names = Vec::from_iter(stand_ins.into_iter().map(|it| world.names().node(it)));
-            format!("{} {}", page::workbench::split(&pin.text).0, log::stand_ins_counted(&names))
-        })
     }
 
     pub(super) fn replicas(self, operation: &RequestRecord) -> Vec<NodeId> {

@@ -99,9 +99,10 @@ impl Headlines<'_> {
                 Some(log::then_passed(&self.of_pin(pin).text, passed))
             }
             Some(pin) => Some(format!("{later} {}", self.of_pin(pin).text)),
-            None => {
-                events.iter().any(changes_copy).then(|| format!("{later} {}", log::COPIES_CHANGED))
-            }
+            None => events
+                .iter()
+                .any(TraceEvent::changes_copy)
+                .then(|| format!("{later} {}", log::COPIES_CHANGED)),
         });
         let question = pin.and_then(|pin| self.question(pin.subject));
         if passed < REPAIR_TIME || !awaits_anti_entropy(world, self.key) {
@@ -164,9 +165,4 @@ fn has_drift_ended(history: &History) -> bool {
 fn expired_hints(world: &World, at: SimTime) -> usize {
     let hints = world.hosts().iter().flat_map(|host| host.node.store().hints().iter());
     hints.filter(|hint| !hint.life.lasts(at, world.cluster().policy.hint_grace())).count()
-}
-
-fn changes_copy(event: &TraceEvent) -> bool {
-    matches!(&event.kind, TraceKind::Noted(_, Note::Stored { before, record, .. })
-        if !before.as_ref().is_some_and(|before| before.same_as(record)))
 }

@@ -36,7 +36,9 @@ fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
     };
     let tip = curve.at(1.0).point();
     let area = Area::around(tip, 0, 0).grown(layout.units(CROSS));
-    let marks = if hop.loss.is_some() {
+    let marks = if hop.is_abandoned {
+        cross(layout, tip).into()
+    } else if hop.loss.is_some() {
         [role.path(curved_line(&curve.0))].into_iter().chain(cross(layout, tip)).collect()
     } else {
         vec![role.path(curve.arrow(HEAD * layout.scale))]
@@ -51,7 +53,7 @@ fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
             from,
             to,
             is_lost: hop.loss.is_some(),
-            points: Rc::clone(&curve.0),
+            points: if hop.is_abandoned { Rc::from([tip; 2]) } else { Rc::clone(&curve.0) },
         },
         area,
         marks,
@@ -98,7 +100,7 @@ pub(in crate::projection) fn draw_all(ways: &dyn Ways, hops: &[Hop]) -> Vec<Piec
             && !crossed.iter().any(|it| it.area.grown(-it.area.width / 4).meets(piece.area))
         {
             crossed.push(piece);
-        } else {
+        } else if !hop.is_abandoned {
             piece.marks.truncate(1);
             arrows.push(piece);
         }

@@ -5,7 +5,7 @@ use super::listing::item_lines;
 use super::note::{self, Remark};
 use super::{GAP_SMALL, TEXT_SMALL};
 use crate::checked::narrow;
-use crate::depiction::{Anchor, Area, HeldValue, Mark, Point, Role, Size, VersionLetter};
+use crate::depiction::{Anchor, Area, HeldValue, Mark, Point, Role, Size, VersionLetter, polyline};
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::typeset::Font;
 use crate::text::page::pieces as words;
@@ -66,6 +66,8 @@ pub(crate) struct Chip {
     role: Role,
     corner: i32,
     lines: Vec<Line>,
+    /// The lines under the counters on which siblings disagree.
+    underlines: Vec<Area>,
 }
 
 #[derive(Clone)]
@@ -154,8 +156,13 @@ impl Chip {
             (items, font, Role::Value),
             (small_print(layout, value, states, small, layout.units(style.width)), small, ink),
         ];
-        let mut chip =
-            Self { size: Size::default(), role, corner: layout.units(5.5), lines: Vec::new() };
+        let mut chip = Self {
+            size: Size::default(),
+            role,
+            corner: layout.units(5.5),
+            lines: Vec::new(),
+            underlines: Vec::new(),
+        };
         for (lines, font, role) in parts {
             let next = match chip.size {
                 Size { width: 0, .. } => padding,
@@ -166,9 +173,25 @@ impl Chip {
             };
             chip.write(lines, font, role, next);
         }
+        for entry in value.clock.iter().flat_map(|_| &value.disputed) {
+            chip.underlines.extend(chip.underline(&layout.with_short_names(entry), ink));
+        }
         chip.size =
             Size { width: chip.size.width + padding.x, height: chip.size.height + padding.y };
         chip
+    }
+
+    /// Returns the area under the clock's `entry`, which is written in the role `ink`.
+    fn underline(&self, entry: &str, ink: Role) -> Option<Area> {
+        self.lines.iter().filter(|line| line.role == ink).find_map(
+            |Line { text, font, start, .. }| {
+                let at = format!(" {text} ").find(&format!(" {entry} "))?;
+                let (right, width) =
+                    (start.x + font.width(&text[..at + entry.len()]), font.width(entry));
+                let top = start.y + tenths(0.46 * font.size);
+                Some(Area { left: right - width, top, width, height: 0 })
+            },
+        )
     }
 
     /// Returns a small square in this label's color. It stands in for the label at a node with no room for words.
@@ -178,6 +201,7 @@ impl Chip {
             size: Size { width: side, height: side },
             corner: side / 3,
             lines: Vec::new(),
+            underlines: Vec::new(),
             ..self
         }
     }
@@ -206,6 +230,11 @@ impl Chip {
         for Line { text, font, role, start } in &self.lines {
             let at = Point { x: corner.x + start.x, y: corner.y + start.y };
             marks.push(Mark::Text(font.label(text, at, Anchor::Start, *role)));
+        }
+        for line in &self.underlines {
+            let (left, y) = (corner.x + line.left, corner.y + line.top);
+            let ends = [left, left + line.width].map(|x| Point { x, y });
+            marks.push(Role::Disputed.path(polyline(&ends)));
         }
         marks
     }

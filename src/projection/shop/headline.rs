@@ -35,6 +35,8 @@ pub(super) struct HeadlineFacts<'a> {
     pub seconds: (u64, u64),
     /// Whether the headline may invite the user to act, for example on a node.
     pub invites: bool,
+    /// Whether `totals` runs on across random kills, and covers one.
+    pub spans_kills: bool,
     /// Whether the stage shows the Load view.
     pub shows_load: bool,
 }
@@ -52,9 +54,17 @@ impl HeadlineFacts<'_> {
             (Some((_, Closing::Command)), Some(totals)) => (words::closed(totals), CardTone::Idle),
             (Some((_, Closing::Command)), None) => (log::traffic_set(None), CardTone::Idle),
             (Some((_, limit)), _) => (log::shop_closed(limit), CardTone::Warning),
+            (None, Some(totals)) if self.spans_kills && is_unharmed(totals) => {
+                cure = Some(Cure::StrictFromNow);
+                (words::despite_kills(totals), CardTone::Idle)
+            }
             (None, _) => self.bottleneck(effect, tone).unwrap_or_else(|| {
                 let reason = self.reason(effect);
-                cure = matches!(reason, Some(Reason::Overwrites)).then_some(Cure::Conditions);
+                cure = match reason {
+                    Some(Reason::Overwrites) => Some(Cure::Conditions),
+                    Some(Reason::StandIns) => Some(Cure::StrictFromNow),
+                    _ => None,
+                };
                 let state = Some(self.state(reason)).filter(|it| self.explains(it, effect, reason));
                 (words::headline(state.as_ref(), effect, reason), tone)
             }),
@@ -290,6 +300,11 @@ impl HeadlineFacts<'_> {
                 || matches!(*logged.command, Command::Promote(..))
         })
     }
+}
+
+/// Returns true if at least 19 of 20 visits were saved, and no saved item was lost.
+fn is_unharmed(totals: &Totals) -> bool {
+    totals.saved > 0 && totals.not_saved * 19 <= totals.saved && totals.lost == 0
 }
 
 /// Picks the problem that affects the most shoppers: failures, lost writes or stale reads. Failures win a tie.

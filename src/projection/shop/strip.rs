@@ -3,26 +3,19 @@
 
 use super::headline::HeadlineFacts;
 use super::marks::{changes, last_leavers, marks};
+use super::period::{Period, within};
 use crate::checked::saturate;
 use crate::depiction::{Figure, Figures, Headline, SecondBar, StageView, Strip};
-use crate::projection::load;
 use crate::projection::view::Selection;
 use crate::sim::history::History;
 use crate::sim::traffic::{Fate, Percentiles, Second, Shop, Totals};
-use crate::sim::world::World;
 use crate::text::page::shop as words;
 use crate::time::SimDuration;
-use std::ops::Range;
 use std::rc::Rc;
 
 /// The minimum stage width at which the shop's traffic chart shows a whole minute, in tenths of a CSS pixel. A narrower
 /// stage shows half a minute.
 const WIDE: i32 = 6_000;
-/// The figures in the shop's traffic chart cover at most this many recent seconds, so that they reflect slow changes too.
-const COUNTED_SECONDS: u64 = 30;
-/// The most seconds by which the figures in the shop's traffic chart may lag behind the playhead. They lag because they
-/// wait for shoppers who haven't finished.
-const LAG_SECONDS: u64 = 6;
 /// The minimum height of a non-empty segment of a bar, in thousandths of the lane's height.
 const VISIBLE: u32 = 45;
 
@@ -46,7 +39,7 @@ struct SummaryKey {
     seconds: Vec<Rc<Second>>,
     second: u64,
     commands: usize,
-    flags: [bool; 4],
+    flags: [bool; 5],
 }
 
 #[derive(Debug, Default)]
@@ -77,25 +70,17 @@ impl StripCache {
         let first = (last + 1).saturating_sub(slots).min(watched.unwrap_or(u64::MAX)).max(start);
         let (bars, scale) = self.bars(within(all, &(first..first + slots)));
 
-        let changed_at = changes.last().map_or(opened_at, |it| it.at.max(opened_at));
-        let since = changed_at.as_us().div_ceil(Second::LENGTH.as_us());
+        let Period { since, counted, shown, spans_kills } =
+            Period::of(world, &changes, opened_at, selection);
+        let shown = watched.map_or(shown, |second| second..second + 1);
         let is_closed = shop.is_some_and(|shop| !shop.is_open());
-        let settled = settled_until(all, last);
-        let end = settled.filter(|end| *end > since).unwrap_or(last);
-        let counted = match is_closed {
-            true => Second::number_at(opened_at)..last + 1,
-            false => since.max(end.saturating_sub(counted_seconds(world))).max(start)..end,
-        };
-        // Right after a change, the figures are those of a second before it.
-        let before = settled.unwrap_or(last).saturating_sub(1);
-        let only = watched.or((counted.is_empty() && !is_closed).then_some(before));
-        let shown = only.map_or(counted.clone(), |second| second..second + 1);
         let key = SummaryKey {
             seconds: within(all, &shown).to_vec(),
             second: last,
             commands,
             flags: [
                 is_closed,
+                spans_kills,
                 selection.hides_verdict,
                 selection.offers_settings,
                 selection.view == StageView::Load,
@@ -113,6 +98,7 @@ impl StripCache {
                         totals: Some(&totals)
                             .filter(|_| !counted.is_empty() && !selection.hides_verdict),
                         seconds: (counted.start, counted.end),
+                        spans_kills,
                         invites: selection.offers_settings,
                         shows_load: selection.view == StageView::Load,
                     }
@@ -173,25 +159,6 @@ fn slots(history: &History, selection: &Selection) -> u64 {
         _ if selection.stage.width >= WIDE => 60,
         _ => 30,
     }
-}
-
-/// Returns how many seconds the figures on the shop's traffic chart cover. If nodes have limited capacity, the load bars
-/// cover the same period, so that the load can explain the figures.
-fn counted_seconds(world: &World) -> u64 {
-    if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS }
-}
-
-/// Finds the latest second before `last` whose shoppers have all finished, and returns its end. Figures for later seconds
-/// would look too good, because failing requests take the longest and aren't counted yet.
-fn settled_until(all: &[Rc<Second>], last: u64) -> Option<u64> {
-    let recent = within(all, &(last.saturating_sub(LAG_SECONDS)..last));
-    let is_settled = |it: &&Rc<Second>| it.totals.saved + it.totals.not_saved == it.totals.visits;
-    recent.iter().rfind(is_settled).map(|second| second.number + 1)
-}
-
-fn within<'a>(seconds: &'a [Rc<Second>], numbers: &Range<u64>) -> &'a [Rc<Second>] {
-    let place = |number: u64| seconds.partition_point(|second| second.number < number);
-    &seconds[place(numbers.start.min(numbers.end))..place(numbers.end)]
 }
 
 /// Rounds a latency up to the next of 10, 20, 50, 100 ms and so on.

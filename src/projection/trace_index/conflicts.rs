@@ -6,13 +6,17 @@ use crate::check::lost_updates::recent_lost_updates;
 use crate::check::why::{has_received, returned_items};
 use crate::checked::narrow;
 use crate::depiction::{CardTone, Importance, LandmarkKind};
+use crate::dynamo::clock::Actor;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
+use crate::projection::clocks::clock_entry;
 use crate::sim::ledger::{OpRecord, Resolution};
+use crate::sim::names::Names;
 use crate::text::log::{self, ConflictCause};
+use crate::text::page;
 use crate::text::terms::noun;
 use crate::text::why::Wording;
 use std::rc::Rc;
@@ -27,6 +31,16 @@ impl TraceIndex {
     /// Returns true if the write replaced siblings.
     pub(crate) fn is_merge(&self, write: OpId) -> bool {
         self.mergers.contains(&write)
+    }
+
+    /// Notes that, from this event on, it takes the key's clocks to follow the run.
+    pub(super) fn note_clocks(&mut self, key: KeyId, event: u32) {
+        self.clocks_matter_from.entry(key).or_insert(event);
+    }
+
+    /// Returns true if the key had siblings, or a new epoch, within the first `happened` events.
+    pub(crate) fn needs_clocks(&self, key: KeyId, happened: u32) -> bool {
+        self.clocks_matter_from.get(&key).is_some_and(|event| *event < happened)
     }
 
     /// Logs what a node's new copy reveals when compared with its previous one: a mixed row, lost updates, new siblings
@@ -56,7 +70,12 @@ impl TraceIndex {
         if skipped.filter(|it| self.log_skipped_write(context, it.origin)).count() > 0 {
             return;
         }
+        let is_new_epoch =
+            |it: &Rc<Version>| it.dot.is_some_and(|it| matches!(it.actor, Actor::Node(_, 1..)));
         let (had, has) = (before.map_or(0, |before| before.siblings.len()), record.siblings.len());
+        if has > 1 || record.siblings.iter().any(is_new_epoch) {
+            self.note_clocks(key, context.event);
+        }
         // Siblings that some node has held together are no news when they reach another.
         let is_news = has > 1 && self.conflicts.insert((key, fingerprint(record)));
         if is_news && has > had && !record.is_deleted() {
@@ -156,14 +175,14 @@ impl TraceIndex {
                 let noun = if nouns.all(|noun| noun == first) { first } else { "write" };
                 let ordered = pairs()
                     .flat_map(|[one, other]| [[one, other], [other, one]])
-                    .find(|[older, newer]| newer.clock().dominates(&older.clock()));
-                if let Some([Some(older), Some(newer)]) =
-                    ordered.map(|pair| pair.map(|it| ask(it.origin)))
+                    .find_map(|pair| Some((pair, despite_counters(context.names, pair)?)));
+                if let Some((pair, reason)) = ordered
+                    && let [Some(older), Some(newer)] = pair.map(|it| ask(it.origin))
                 {
                     return log::conflict_despite_counters(
-                        node,
                         [older.client, newer.client],
                         noun,
+                        &reason,
                     );
                 }
                 ConflictCause::Unseen(noun)
@@ -245,6 +264,16 @@ impl TraceIndex {
             self.pin(Subject::LostUpdate(write), CardTone::Bad);
         }
     }
+}
+
+/// Explains why two versions are siblings, if the counters alone would let the second replace the first.
+pub(super) fn despite_counters(names: &Names, [older, newer]: [&Rc<Version>; 2]) -> Option<String> {
+    let dots = [older.dot?, newer.dot?];
+    (newer.clock().dominates(&older.clock()) && !newer.past().contains(dots[0])).then(|| {
+        let [lower, higher] =
+            dots.map(|it| page::clock_entry(&clock_entry(names, it.actor, it.counter)));
+        log::despite_counters([&lower, &higher])
+    })
 }
 
 /// Hashes a record's set of versions (FNV-1a over their operation IDs).

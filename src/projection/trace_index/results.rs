@@ -1,5 +1,6 @@
 //! Logs the reply that a client gets.
 
+use super::conflicts::despite_counters;
 use super::lines::Named;
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
@@ -37,6 +38,9 @@ impl TraceIndex {
             }
             self.on_read(context, reply.op, found);
             let is_conflict = record.is_some_and(|it| it.siblings.len() > 1 && !it.is_deleted());
+            if let Some(read) = self.ledger.get(reply.op).filter(|_| is_conflict) {
+                self.note_clocks(read.key, context.event);
+            }
             let is_problem = is_conflict || self.stale.contains_key(&reply.op);
             let tone = if is_problem { CardTone::Warning } else { CardTone::Idle };
             self.pin(Subject::Request(reply.op), tone);
@@ -173,7 +177,12 @@ impl TraceIndex {
             _ => None,
         });
         let answers = read.answers_among(notes);
-        let left_out = remembered(self.policy.versioning, &answers, reply.record.as_ref()?)?;
+        let result = reply.record.as_ref()?;
+        let Some(left_out) = remembered(self.policy.versioning, &answers, result) else {
+            let siblings = || result.siblings.iter();
+            let mut pairs = siblings().flat_map(|one| siblings().map(move |other| [one, other]));
+            return pairs.find_map(|pair| despite_counters(context.names, pair));
+        };
         Some(log::remembered_write(&log::value(&left_out.version.value), context.node(left_out.by)))
     }
 

@@ -6,6 +6,7 @@ mod cart_stacks;
 mod frame;
 mod geometry;
 mod hub;
+mod key_handle;
 mod lanes;
 mod lettering;
 mod magnified;
@@ -77,6 +78,7 @@ impl Backdrop {
         let power_buttons = if stage.is_desk { geometry.power_buttons() } else { Vec::new() };
         let track = Track::of(&geometry, facts, &power_buttons);
         let mut drawing = track.draw();
+        track.draw_key_handle(&mut drawing);
         let corridors = geometry.lanes.corridors();
         let mut fixtures = geometry.layout.clients.clone();
         fixtures.extend(geometry.frame.banner);

@@ -1,6 +1,6 @@
 //! Turns a run's commands into steps.
 
-use super::timing::{Aftermath, End, Settling, Start, last_reply, pending};
+use super::timing::{Aftermath, End, Settling, Start, last_reply, pending, sets_own_pace};
 use super::{
     Basis, Blocker, CartChange, Cues, Origin, PlayedStep, PlayedStory, RecordedStep, StepId, Story,
     Target, commands_of_step,
@@ -15,7 +15,6 @@ use crate::sim::history::{Cursor, History, Logged};
 use crate::sim::ledger::Ledger;
 use crate::sim::setup::Setup;
 use crate::sim::trace::{Trace, TraceEvent, place};
-use crate::sim::traffic::Shop;
 use crate::sim::translator::has_unfit_contact;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
@@ -126,10 +125,7 @@ impl Recorder {
     /// Returns the start condition of a step, which says what the step waits for in a replay. The step originally began at
     /// time `at`, in the state `world`.
     pub(super) fn start(&self, run: &History, world: &World, at: SimTime) -> Start {
-        let sets_own_pace = world.is_manual()
-            || world.faults().holds_all
-            || world.shop().is_some_and(Shop::is_busy);
-        if self.author == Author::Script || sets_own_pace {
+        if self.author == Author::Script || sets_own_pace(world) {
             return self.scheduled(world, at);
         }
         if let Some(settled) = settled_by(run, world, at) {
@@ -277,7 +273,7 @@ fn own_carts(earlier: &[Logged], first: usize) -> Vec<Seed> {
 
 /// Returns the time at which the cluster settled after the last command applied to `world`. Returns `None` if it hadn't
 /// settled by `at`.
-fn settled_by(run: &History, world: &World, at: SimTime) -> Option<SimTime> {
+pub(crate) fn settled_by(run: &History, world: &World, at: SimTime) -> Option<SimTime> {
     let commands = run.commands();
     let commands = &commands[..commands.partition_point(|it| it.after.0 < world.steps())];
     let settling = Settling::after(commands);

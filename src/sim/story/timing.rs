@@ -2,14 +2,16 @@
 
 use super::{RecordedStep, StepId, Target};
 use crate::dynamo::ids::OpId;
+use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::traffic::Shop;
 use crate::sim::world::{RECOVERY_MAX, World};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 /// How long a step waits for replies. Every preset's time-outs are shorter.
-pub(super) const REPLY_WAIT: SimDuration = SimDuration::from_ms(180_000);
+pub(crate) const REPLY_WAIT: SimDuration = SimDuration::from_ms(180_000);
 pub(super) const WAIT_STEPS_MAX: usize = 50_000;
 
 /// When a step starts. In the variants, "the previous step" skips any step that acts on a message, such as dropping it,
@@ -80,7 +82,8 @@ impl RecordedStep {
 }
 
 /// The times of recent commands. They decide how long the page keeps playing while the cluster settles.
-pub(super) struct Settling {
+#[derive(Debug, Default)]
+pub(crate) struct Settling {
     last: SimTime,
     outage_ended: Option<SimTime>,
     /// The time of the last command that wasn't a request.
@@ -90,12 +93,21 @@ pub(super) struct Settling {
 impl Settling {
     pub fn after(commands: &[Logged]) -> Self {
         let last = commands.last().map_or(SimTime::ZERO, |it| it.at);
-        let recent = || commands.iter().rev().take_while(|it| last < it.at + RECOVERY_MAX);
-        let fault = recent().find(|it| it.command.request().is_none());
-        Self {
-            last,
-            outage_ended: recent().find(|it| it.command.ends_outage()).map(|it| it.at),
-            disturbed: fault.map_or(SimTime::ZERO, |it| it.at),
+        let recent = &commands[commands.partition_point(|it| it.at + RECOVERY_MAX <= last)..];
+        let mut settling = Self::default();
+        for logged in recent {
+            settling.note(logged.at, &logged.command);
+        }
+        settling
+    }
+
+    pub fn note(&mut self, at: SimTime, command: &Command) {
+        self.last = at;
+        if command.ends_outage() {
+            self.outage_ended = Some(at);
+        }
+        if command.request().is_none() {
+            self.disturbed = at;
         }
     }
 
@@ -143,7 +155,7 @@ pub(super) fn last_reply(
 }
 
 /// Lists the requests that the scenario's clients are waiting for, without those of shoppers.
-pub(super) fn pending(world: &World) -> impl Iterator<Item = OpId> {
+pub(crate) fn pending(world: &World) -> impl Iterator<Item = OpId> {
     world.clients().iter().flat_map(|client| client.pending.keys().copied())
 }
 
@@ -167,4 +179,9 @@ fn continue_until(mut run: History, has_arrived: fn(&World) -> bool) -> History 
         }
     }
     run
+}
+
+/// Returns true if a script or the shop decides when things happen, so that a command waits for nothing.
+pub(crate) fn sets_own_pace(world: &World) -> bool {
+    world.is_manual() || world.faults().holds_all || world.shop().is_some_and(Shop::is_busy)
 }

@@ -12,6 +12,7 @@ use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::flight::{Handling, MessageName};
 use crate::sim::names::Names;
 use crate::sim::setup::Network;
+use crate::sim::story::Start;
 use crate::sim::story::{Basis, CartChange, NamedEnds, RecordedStep, cut_off_sides};
 use crate::sim::world::World;
 use crate::text::{log, page};
@@ -455,4 +456,17 @@ impl<'a> Context<'a> {
             C::Wait(length) => Line::new(Form::Wait).with(Slot::Length, self.style.length(*length)),
         }
     }
+}
+
+/// Returns the words that say when a step starts, such as "30 s later:". Returns `None` if that goes without saying, or
+/// if a script or a message decides it.
+pub(crate) fn start(start: &Start) -> Option<String> {
+    let (plain, later, gap) = match start {
+        Start::Quiet(gap) => (None, Form::Later, *gap),
+        Start::After { gap, .. } => (Some(Form::RightAfter), Form::RightAfterBy, *gap),
+        Start::Timed(gap) => (Some(Form::Meanwhile), Form::MeanwhileBy, *gap),
+        Start::Scheduled { .. } | Start::Behind(_) | Start::Midway => return None,
+    };
+    let form = if gap == SimDuration::ZERO { plain? } else { later };
+    Some(Line::new(form).with(Slot::Later, super::length(gap)).text())
 }

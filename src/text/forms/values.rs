@@ -1,6 +1,7 @@
 //! Writes what goes into a form's slots, so that it reads back as it was.
 
 use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount};
+use crate::sim::latency::Latency;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Network;
 use crate::text::log;
@@ -136,17 +137,28 @@ impl MessageWords {
 /// Names the preset that `after` matches, or else lists the loss and duplicate rates that differ from `before`. Returns
 /// `None` if neither describes the change.
 pub(crate) fn network(before: Option<&Network>, after: &Network) -> Option<String> {
-    if let preset @ Some(_) = NetworkPreset::of(after) {
+    let has_same_distance = before.is_none_or(|it| it.remote_latency == after.remote_latency);
+    if let preset @ Some(_) = NetworkPreset::of(after).filter(|_| has_same_distance) {
         return Some(setup::network(preset));
     }
-    let before = before.filter(|it| {
-        (&it.latency, &it.client_latency) == (&after.latency, &after.client_latency)
-    })?;
+    let before = before?;
+    let latencies = [
+        ("latency", Some(&before.latency), Some(&after.latency)),
+        ("client latency", Some(&before.client_latency), Some(&after.client_latency)),
+        ("remote latency", before.remote_latency.as_ref(), after.remote_latency.as_ref()),
+    ];
+    let mut changed = Vec::new();
+    for (name, _, new) in latencies.into_iter().filter(|it| it.1 != it.2) {
+        changed.push(match new? {
+            Latency::Fixed(delay) => format!("{name} = {}", length(*delay)),
+            Latency::Uniform(from, to) => format!("{name} = {} to {}", length(*from), length(*to)),
+            Latency::Exponential { .. } | Latency::Table(_) => return None,
+        });
+    }
     let shares =
         [("loss", before.loss, after.loss), ("duplicates", before.duplicate, after.duplicate)];
-    let changed = shares.iter().filter(|it| it.1 != it.2);
-    let changed =
-        Vec::from_iter(changed.map(|it| format!("{} = {}", it.0, page::share_field(it.2))));
+    let shares = shares.iter().filter(|it| it.1 != it.2);
+    changed.extend(shares.map(|it| format!("{} = {}", it.0, page::share_field(it.2))));
     (!changed.is_empty()).then(|| changed.join(", "))
 }
 

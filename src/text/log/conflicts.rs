@@ -54,15 +54,24 @@ pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCa
     format!("Conflict: {why}. {node} keeps {siblings} siblings of {key}.")
 }
 
-/// Reports two versions that stay siblings, although their counters alone would let `newer` replace `older`.
+/// Reports two versions that stay siblings, although their counters alone would let `newer` replace `older`. `reason` is
+/// from [`despite_counters`].
 pub(crate) fn conflict_despite_counters(
-    node: &str,
     [older, newer]: [&str; 2],
     noun: &str,
+    reason: &str,
 ) -> String {
-    format!(
-        "Conflict: {newer} never saw {older}'s {noun}. By the counters {newer}'s is newer, but {node} keeps both as siblings."
-    )
+    format!("Conflict: {newer} never saw {older}'s {noun}. {reason}")
+}
+
+/// Explains why the versions with two dots of one node, such as "B:1" and "B:2", are siblings.
+pub(crate) fn despite_counters([lower, higher]: [&str; 2]) -> String {
+    format!("{higher} is higher, but its context lacks {lower}, so both stay as siblings.")
+}
+
+/// Explains why `node` counts its writes under the new name `actor`.
+pub(crate) fn new_epoch(node: &str, actor: &str) -> String {
+    format!("{node} counts anew, as {actor}, because this copy lacks its earlier writes.")
 }
 
 /// Explains why a read left out `value`, although its clock is concurrent with the result's.

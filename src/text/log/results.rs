@@ -110,7 +110,29 @@ pub(crate) fn stale_result(client: &str, key: &str, values: &[&Value]) -> String
 
 pub(crate) fn stand_ins_counted<T: AsRef<str>>(nodes: &[T]) -> String {
     let noun = if nodes.len() == 1 { "stand-in" } else { "stand-ins" };
-    format!("R + W > N, but the {noun} {} counted, so the quorums share no replica.", list(nodes))
+    format!(
+        "R + W > N, but the quorum is sloppy. The {noun} {} counted, so the quorums share no replica.",
+        list(nodes)
+    )
+}
+
+/// Reports a write that was saved although too few of its `n` replicas could answer.
+pub(crate) fn saved_despite_absence<T: AsRef<str>>(
+    absent: &[T],
+    are_down: bool,
+    w: u8,
+    n: u8,
+) -> String {
+    let (absent, w) = (list(absent), if w == n { "N".to_owned() } else { w.to_string() });
+    if are_down {
+        format!("Saved with {absent} down, although W = {w}.")
+    } else {
+        format!("Saved without {absent}, although W = {w}.")
+    }
+}
+
+pub(crate) fn sloppy_stand_ins<T: AsRef<str>>(stand_ins: &[T], replicas: &[T]) -> String {
+    format!("The quorum is sloppy, so {} stood in for {}.", list(stand_ins), list(replicas))
 }
 
 fn time_before(before: SimDuration) -> String {

@@ -91,14 +91,6 @@ pub(crate) fn not_recovered_after(passed: SimDuration) -> String {
     format!("{} passed, and some nodes still can't get through to each other.", rounded(passed))
 }
 
-pub(crate) fn repaired_after(passed: SimDuration) -> String {
-    format!("{} passed until this repair.", rounded(passed))
-}
-
-pub(crate) fn not_repaired_after(passed: SimDuration) -> String {
-    format!("{} passed, and anti-entropy repaired nothing.", rounded(passed))
-}
-
 pub(crate) fn no_repair(forecast: Forecast) -> String {
     let text = match forecast {
         Forecast::Agreed => "Nothing to repair: the replicas agree.",

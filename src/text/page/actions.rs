@@ -34,8 +34,9 @@ pub(crate) const fn entry(action: Action) -> (&'static str, &'static str) {
             ("Kill a node", "crash fail failure down die dead stop power outage server")
         }
         Action::Restart => ("Restart a node", "reboot recover revive start up back server"),
-        Action::Pause => ("Pause a node", "freeze hang stall gc garbage slow sleep"),
+        Action::Pause => ("Pause a node", "freeze hang stall gc garbage sleep"),
         Action::Resume => ("Resume a node", "unfreeze unpause wake continue"),
+        Action::Slow => ("Slow a node, or end that", "down straggler capacity overloaded busy"),
         Action::Wipe => ("Wipe a disk", "erase lose loss data amnesia format empty"),
         Action::Restore => ("Restore a backup", "disk snapshot old rollback"),
         Action::Clock => ("Set a clock", "ntp skew drift time timestamp wrong fast ahead behind"),

@@ -9,7 +9,8 @@ const UNDO_KEYS: &str = "(Ctrl Z)";
 const REDO_KEYS: &str = "(Ctrl Shift Z)";
 pub const BRANCHES: &str = "Branches of this run";
 pub const BRANCH_NAME: &str = "Current branch name";
-pub const BRANCHES_SAVED: &str = "Sharing, saving or reloading keeps only the current branch.";
+pub const BRANCHES_SAVED: &str =
+    "Sharing or saving keeps only the current branch. A reload also keeps named ones.";
 pub const DELETE_BRANCH: &str = "Delete";
 pub const KEEP_BRANCH: &str = "Keep it";
 

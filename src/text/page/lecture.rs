@@ -8,102 +8,121 @@ use crate::sim::story::{Blocker, Deviation};
 use crate::sim::translator::Incompatibility;
 use crate::text::log;
 
-/// The texts of a lecture scene: its title, the label of each cue, and the speaker's note.
-pub(crate) type DemoWords = (&'static str, &'static [&'static str], &'static str);
+/// The texts of a lecture scene: its title, its topic, the label of each cue, and the speaker's note.
+pub(crate) type DemoWords = (&'static str, &'static str, &'static [&'static str], &'static str);
 
 pub(crate) const QUORUM: DemoWords = (
     "A quorum",
+    "Quorums",
     &["Alice puts milk"],
     "A says “Saved” once two copies are stored, without waiting for C. Ask: what if W were 3?",
 );
 pub(crate) const STALE_READ: DemoWords = (
     "A stale read",
+    "Quorums",
     &["Alice puts, Bob gets"],
     "Bob reads C before the eggs get there. Ask which R would prevent that, and play the scene with it.",
 );
 pub(crate) const WRITE_ALL: DemoWords = (
     "All copies needed",
+    "Availability",
     &["Alice adds eggs"],
     "A refuses at once: with W = N, one dead replica stops every put. Ask: what if W were 2?",
 );
 pub(crate) const VECTOR_CLOCKS: DemoWords = (
     "Siblings and a merge",
+    "Vector clocks",
     &["Both put at once", "Alice merges"],
     "Neither. Each clock has a counter that is larger, so both versions stay until Alice merges them.",
 );
 pub(crate) const FAST_CLOCK: DemoWords = (
     "A fast clock loses a write",
-    &["Bob puts bread, jam"],
+    "Last write wins",
+    &["Bob adds bread, jam"],
     "Still milk. Bob hears “Saved”, but his put has the lower timestamp. Ask: would W = ALL help?",
 );
 pub(crate) const DRIFT: DemoWords = (
     "Clocks drift apart",
+    "Last write wins",
     &["Wait 10 days", "Alice puts, then Bob"],
     "No. A is 40 s ahead by then, so Bob's later put loses. Ask: NTP would slow A's clock. How small must its error stay?",
 );
 pub(crate) const TEXTBOOK: DemoWords = (
     "The textbook's read repair",
+    "Read repair",
     &["Alice puts 2", "Restart C, Bob gets"],
     "Bob reads 2, and sends it to C himself. Ask: what would he read with R = 1?",
 );
 pub(crate) const FAILOVER: DemoWords = (
     "The leader dies",
+    "Single leader",
     &["Kill the leader", "Promote B"],
     "Nobody, until someone promotes a follower. Ask what a store without a leader would need.",
 );
 pub(crate) const JOIN: DemoWords = (
     "A node joins",
+    "Consistent hashing",
     &["G joins"],
     "About one cart in seven gets a new first replica, and that is always G.",
 );
 pub(crate) const PARTITION: DemoWords = (
     "Both sides write",
+    "Partitions",
     &["Split, both put", "Heal, Alice gets"],
     "Both, because the quorum is sloppy. Ask: what if it were strict?",
 );
 pub(crate) const SHOP: DemoWords = (
     "A strict quorum under load",
+    "Availability",
     &["Kill B", "Kill C too"],
     "Any one. With B and C down, the carts that they share lose their quorum. Ask: what if it were sloppy?",
 );
 pub(crate) const HANDOFF: DemoWords = (
     "A stand-in hands off",
+    "Hinted handoff",
     &["Kill C, Alice puts", "Restart C"],
     "D, the next node on the ring, keeps it as a hint, and hands it off when C is back.",
 );
 pub(crate) const MERKLE: DemoWords = (
     "Two trees find one cart",
+    "Merkle trees",
     &["Alice adds eggs", "B is back: compare"],
     "The cart's leaf, and each hash above it. The comparison follows only the hashes that differ.",
 );
 pub(crate) const REGIONS: DemoWords = (
     "A region goes dark",
+    "Data centers",
     &["Alice adds eggs", "Virginia dies, add tea"],
     "No. One copy crosses the ocean, but only Frankfurt's answers count. Ask: what if W were QUORUM?",
 );
 pub(crate) const ONE_SEAT: DemoWords = (
     "Two people, one seat",
+    "Paxos",
     &["Both book seat 11", "Seat 12, only if free"],
     "Both do, because a quorum doesn't check what it replaces. With a condition, Paxos lets only one win.",
 );
 
 pub(crate) const MERGING: DemoWords = (
     "The cart merges itself",
+    "CRDTs",
     &["Split, both edit", "Heal"],
     "Jam and milk. The set records which add Alice removed, so the eggs don't come back.",
 );
 pub(crate) const GROW: DemoWords = (
     "The shop fills up",
+    "Scaling",
     &["Double the visits", "Three nodes join"],
     "The queues fill, and visits fail. With N = 3 on three nodes, every node takes every put.",
 );
 pub(crate) const NEW_THEN_OLD: DemoWords = (
     "New, then old",
+    "Linearizability",
     &["Carol gets"],
     "Yes. A quorum only has to meet a write that has finished. Ask: what if read repair were blocking? Setup has that rule.",
 );
 pub(crate) const FIGURE_3: DemoWords = (
     "The paper's figure 3",
+    "Vector clocks",
     &["Write D3 and D4", "Reconcile as D5"],
     "Both keep Sx:2 and add their own node's counter, so neither covers the other. Source: Dynamo, section 4.4.",
 );
@@ -150,6 +169,7 @@ pub(crate) const MERGING_POINTS: Points = &[
 
 pub const SCENES: &str = "Scenes";
 pub const MENU_TITLE: &str = "A lecture, scene by scene";
+pub(crate) const MORE_SCENES: &str = "More scenes";
 pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through every scene.";
 pub const NEXT: &str = "Next scene";
 pub const AGAIN: &str = "Replay scene";

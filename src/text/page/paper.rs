@@ -46,7 +46,8 @@ pub(crate) const RULES: [(&str, &str); 6] = [
     ("A put's clock", "Take the client's context, and give the coordinator its next counter."),
     (
         "Order",
-        "A version replaces another if no counter is lower. If each is ahead somewhere, they're siblings.",
+        "A version replaces another if no counter is lower. If each is ahead somewhere, they're siblings. \
+         Exception: B:1 and B:2 are siblings too, if B:2's context lacks B:1.",
     ),
     ("Merge", "Take the maximum of each counter. Then raise the coordinator's."),
     (

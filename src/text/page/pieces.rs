@@ -211,9 +211,13 @@ pub(crate) fn context(clock: &str) -> String {
     format!("context {clock}")
 }
 
-/// Returns a long and a short caption for a percentage: the share of shoppers whose put succeeded in `second`.
-pub(crate) fn saved_at(second: u64) -> [String; 2] {
-    [format!("of visits saved at {second} s"), format!("saved at {second} s")]
+/// Returns captions of three lengths for a percentage: the share of shoppers whose put succeeded in `seconds`.
+pub(crate) fn saved_during(std::ops::Range { start, end }: &std::ops::Range<u64>) -> [String; 3] {
+    [
+        format!("of visits saved, {start}–{end} s"),
+        format!("saved, {start}–{end} s"),
+        "saved".to_owned(),
+    ]
 }
 
 pub(crate) fn without_quorum(carts: usize) -> Texts {

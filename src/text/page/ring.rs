@@ -121,3 +121,20 @@ pub(crate) enum Errand {
     /// The user delayed the node's reply.
     LateReply,
 }
+
+/// Says that the scenario gives a key its position, which is `number` on a ring with numbers.
+pub(crate) fn placed(number: Option<i64>) -> String {
+    number.map_or_else(|| "placed".to_owned(), |number| format!("placed at {number}"))
+}
+
+/// Returns labels of three lengths for a key that the user is holding at `number`.
+pub(crate) fn held_at(key: &str, number: &str, springs_back: bool) -> [String; 3] {
+    let verb = if springs_back { "if it were" } else { "placed" };
+    [format!("{key}, {verb} at {number}"), format!("{key} at {number}"), format!("at {number}")]
+}
+
+/// Returns the name and the tooltip of the handle that drags a key.
+pub(crate) fn key_handle(key: &str, number: i64, is_placed: bool) -> String {
+    let verb = if is_placed { "is placed at" } else { "hashes to" };
+    format!("{key} {verb} {number}. Drag it around the ring.")
+}

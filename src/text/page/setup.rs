@@ -163,6 +163,9 @@ fn rule(changed: Knob, before: KnobValue, now: KnobValue) -> String {
         Knob::Topology if now == KnobValue::Word("client-coordinated") => {
             return "clients that ask the replicas".to_owned();
         }
+        Knob::Topology if before == KnobValue::Word("client-coordinated") => {
+            return "nodes that coordinate".to_owned();
+        }
         Knob::QuorumMode => return format!("{} quorums", knob_value(changed, now)),
         _ => return format!("“{}: {}”", knob(changed).0, knob_value(changed, now)),
     };
@@ -226,7 +229,14 @@ pub(crate) fn difference((old_name, old): (&str, &Setup), (name, new): (&str, &S
         () if (&before.nodes, &before.clients) != (&after.nodes, &after.clients) => {
             "other names".to_owned()
         }
-        () => "another ring".to_owned(),
+        () => {
+            let placed =
+                new.positions.keys().iter().filter(|it| !old.positions.keys().contains(it));
+            match Vec::from_iter(placed)[..] {
+                [(key, number)] if old.ring().0 == new.ring().0 => format!("{key} at {number}"),
+                _ => "another ring".to_owned(),
+            }
+        }
     }
 }
 

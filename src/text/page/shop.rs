@@ -23,6 +23,8 @@ pub(crate) const NEEDS_NETWORK: &str =
     "The shop can't open while you deliver messages by hand. Switch to automatic delivery first.";
 pub(crate) const RUN_IS_FULL: &str =
     "The shop closed, because this run is almost out of memory. Start over to open it again.";
+pub(crate) const KILLS_ENDED: &str =
+    "Random kills stopped, so that this run still fits in a link. Start over for more.";
 
 fn amount(count: u32) -> String {
     number(count as usize)
@@ -235,6 +237,12 @@ pub(crate) fn headline(
     format!("{state}{effect}.{reason}")
 }
 
+/// Returns the headline while a sloppy quorum shrugs off random kills.
+pub(crate) fn despite_kills(totals: &Totals) -> String {
+    let saved = figure(Fate::Saved, totals.saved, totals);
+    format!("Nodes die at random, but {saved} of visits are saved. {}", why(Reason::StandIns))
+}
+
 /// Formats `count` out of `of` in words, such as "about a third", if it's within four percentage points of a simple
 /// fraction. Otherwise returns a percentage.
 fn fraction(count: u32, of: u32) -> String {
@@ -282,7 +290,7 @@ fn why(reason: Reason<'_>) -> String {
         Reason::PausedNode => {
             "A paused node accepts requests but doesn't answer, so they time out."
         }
-        Reason::StandIns => "Other nodes stand in, and keep hints to hand back later.",
+        Reason::StandIns => "The quorum is sloppy, so other nodes stand in.",
         Reason::EnoughReplicas => "Every cart still has enough replicas up for a quorum.",
         Reason::NoOverlap => "R + W isn't above N, so a read can miss the write.",
         Reason::Followers => "A reload can reach a follower before the write does.",
@@ -420,6 +428,11 @@ pub(crate) fn figure(fate: Fate, count: u32, totals: &Totals) -> String {
 pub(crate) mod controls {
     use crate::sim::traffic::Fate;
 
+    pub(crate) const TRAFFIC: &str = "Traffic";
+    pub(crate) const START: &str = "Start traffic";
+    pub(crate) const STOP: &str = "Stop traffic";
+    pub(crate) const KILLS: &str = "Random kills";
+    pub(crate) const KILLS_TIP: &str = "Kill and restart nodes every few seconds";
     pub(crate) const OPEN: &str = "Open the shop";
     pub(crate) const OPEN_TIP: &str = "Start a steady stream of shoppers, in real time";
     pub(crate) const CLOSE: &str = "Close the shop";

@@ -7,10 +7,10 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::sim::command::Command;
 use crate::sim::names::Names;
-use crate::sim::story::{Blocker, CartChange};
+use crate::sim::story::{Blocker, CartChange, Start};
 use crate::sim::translator::Incompatibility;
 use crate::sim::world::World;
-use crate::text::forms::{Context, Form, Line, Phrase, Slot};
+use crate::text::forms::{self, Context, Form, Line, Phrase, Slot};
 use crate::text::log;
 use crate::text::why::Wording;
 use crate::time::SimDuration;
@@ -57,7 +57,7 @@ pub(crate) fn last_on_its_side(name: &str) -> String {
 pub(crate) const fn lock(lock: Lock) -> &'static str {
     match lock {
         Lock::Scene => "Play the scene to its end to edit its steps.",
-        Lock::Traffic => "Steps can't be edited in a run with traffic.",
+        Lock::Traffic => "Traffic locks the steps. Undo it to edit them again.",
         Lock::ManualDelivery => "Steps can't be edited in a run with messages delivered by hand.",
         Lock::TooLong => "Steps can't be edited in a run this long.",
     }
@@ -83,6 +83,13 @@ pub(crate) fn row(context: &Context<'_>, command: &Command, tried: &[NodeId]) ->
     phrase.after = phrase.after.replace(" via ", " via\u{a0}");
     phrase.subject = phrase.subject.replace(" = ", "\u{a0}=\u{a0}");
     phrase
+}
+
+/// Returns the words for the gap before a step, such as "30 s later:". A gap of less than a second isn't named.
+pub(crate) fn gap(start: &Start) -> Option<String> {
+    let is_long = matches!(start, Start::Quiet(gap) | Start::After { gap, .. } | Start::Timed(gap)
+        if *gap >= SimDuration::from_s(1));
+    forms::start(start).filter(|_| is_long)
 }
 
 /// Formats the whole cart that a put writes, for a row of Steps that names only the change, such as "adds eggs". Returns

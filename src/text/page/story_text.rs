@@ -93,6 +93,7 @@ pub(crate) const HELP: [(&str, &[&str]); 12] = [
             "B lags by 90 s",
             "B catches up",
             "Network: rain",
+            "Network: latency = 5 ms to 15 ms, client latency = 10 ms",
         ],
     ),
     (

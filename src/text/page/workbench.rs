@@ -136,6 +136,7 @@ pub(crate) const UNREADABLE_RUN: &str = "A run that didn't open";
 pub(crate) const STOP_LOADING: &str = "Stop loading";
 pub(crate) const RUN_KEPT: &str =
     "Your last run is kept: find it under “Earlier runs” in the top right menu.";
+pub(crate) const OPENING_CLUSTER: &str = "Opening cluster";
 pub(crate) const RESTART_ALL: &str = "Restart all";
 pub(crate) const RESTART_ALL_TIP: &str = "Restarts every node that is down";
 

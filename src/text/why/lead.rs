@@ -194,7 +194,7 @@ impl Wording<'_> {
                 format!("{who} couldn't follow {} without a rebuild", node(*leader))
             }
             Fact::Purged => format!("{who} purged the record of the delete"),
-            Fact::OwnTimestamp(op) => format!("{} chose the put's timestamp", self.client(*op)),
+            Fact::OwnTimestamp(op) => self.chose_timestamp(*op),
             Fact::FewerThanN(_) => format!("only {who} can store the key"),
             Fact::ReadMissed { read, write } => {
                 format!("{}'s last read had missed {}", self.client(*read), self.written(*write))

@@ -45,7 +45,27 @@ impl Wording<'_> {
     }
 
     pub(super) fn wrote(self, write: &OpRecord) -> String {
-        format!("{}.{}", self.did(write), Self::aside(write))
+        format!("{}.{}{}", self.did(write), self.replaced_by_context(write), Self::aside(write))
+    }
+
+    /// Returns an extra sentence for a write that replaced another, although its coordinator had never stored that one.
+    /// Only the context explains why they aren't siblings. Returns an empty string for any other write.
+    fn replaced_by_context(self, write: &OpRecord) -> String {
+        let previous =
+            self.ledger.before(write.op).rfind(|it| it.key == write.key && it.dot.is_some());
+        match previous.zip(write.coordinator) {
+            Some((previous, node))
+                if write.resolution == Some(Resolution::Siblings)
+                    && write.covers(previous)
+                    && !previous.was_stored_on(node, write.made_event()) =>
+            {
+                format!(
+                    " That carried the context of {}, and so replaced it.",
+                    self.written(previous.op)
+                )
+            }
+            _ => String::new(),
+        }
     }
 
     /// Says how a write failed, without a full stop.
@@ -291,9 +311,21 @@ impl Wording<'_> {
         ))
     }
 
+    /// Says that a client gave its write a timestamp, without a full stop.
+    pub(super) fn chose_timestamp(self, op: OpId) -> String {
+        let is_delete = self.ledger.get(op).is_some_and(OpRecord::is_delete);
+        format!(
+            "{} chose the {}'s timestamp",
+            self.client(op),
+            if is_delete { "delete" } else { "put" }
+        )
+    }
+
     pub(super) fn own_timestamp(self, op: OpId) -> String {
-        let stamp = self.timestamp(op).map(|us| format!(": {us} µs, or {}", time_stamp(us)));
-        format!("{} chose the put's timestamp{}.", self.client(op), stamp.unwrap_or_default())
+        let Some(us) = self.timestamp(op) else { return self.chose_timestamp(op) + "." };
+        let mut forms = vec![format!("{us} µs"), time_stamp(us)];
+        forms.dedup();
+        format!("{}: {}.", self.chose_timestamp(op), forms.join(", or "))
     }
 
     pub(super) fn ttl_ran_out(self, write: &OpRecord, cells: &[Rc<str>]) -> String {

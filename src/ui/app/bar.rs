@@ -2,13 +2,14 @@
 //! view and a large figure.
 
 use super::{App, PageMsg};
-use crate::app::Panel;
+use crate::app::{Panel, ShopPanel};
 use crate::checked::narrow;
 use crate::depiction::{ClientPanel, Depiction};
 use crate::text::page::{self, controls as words};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
-    BarClient, BarForm, ClientCard, QuorumBar, SplitSwitch, WaitMenu, seek, step_buttons,
+    BarClient, BarForm, ClientCard, KillsButton, QuorumBar, SplitSwitch, TrafficButton, WaitMenu,
+    seek, step_buttons,
 };
 use crate::ui::screen::ViewsPlace;
 use yew::prelude::*;
@@ -29,6 +30,7 @@ impl App {
             && !depiction.stage.nodes.is_empty()
             && !depiction.waits.is_empty())
         .then(|| page::waits(&depiction.waits));
+        let shop = ShopPanel::of(self.model.run());
         // A phone has these in the header's menu.
         let faults = (form != BarForm::Phone).then(|| {
             html! {
@@ -44,6 +46,7 @@ impl App {
                 <QuorumBar panel={depiction.quorum.clone()} has_levels={self.model.document().has_levels()} idle_sloppy={self.model.document().why_sloppy_is_idle()}
                     has_other_rule={self.model.document().has_other_rule()} preset={self.model.system().preset} {form} on_panel={&self.callbacks.on_panel} />
                 <div class="bar-time" role="group" aria-label={page::labels::TIME}>
+                    <>if form == BarForm::Desk { <KillsButton panel={shop} /><TrafficButton panel={shop} /> }</>
                     <>{ for faults }</>
                     { step_buttons(position, form) }
                     <>{ last }</>

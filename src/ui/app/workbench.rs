@@ -9,7 +9,6 @@ pub(super) use column::Column;
 use super::App;
 use crate::app::ShopPanel;
 use crate::app::change::ChangeLine;
-use crate::app::repair_offer::RepairOffer;
 use crate::app::story::StoryMsg;
 use crate::app::{ClusterMsg, DemoPanel, DemoState, WhyMsg};
 use crate::depiction::{
@@ -20,8 +19,8 @@ use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
-    BarForm, Caption, DemoCard, FoldButtons, HoldAllBar, Notices, VersionColors, ViewSwitch,
-    ViewSwitchProps, WHY_BUTTON, WorkbenchBar,
+    BarForm, Caption, CureButton, DemoCard, FoldButtons, HoldAllBar, Notices, VersionColors,
+    ViewSwitch, ViewSwitchProps, WHY_BUTTON, WorkbenchBar,
 };
 use crate::ui::folds::Fold;
 use crate::ui::screen::ViewsPlace;
@@ -107,16 +106,13 @@ impl App {
             });
         let has_offers = self.bar_form() != BarForm::Phone;
         let line = if has_run { ChangeLine::of(self.model.run()) } else { None };
-        let offer = self.model.repair_offer();
-        let on_switch = match &offer {
-            Some(offer) if has_offers && watch.is_none() && line.is_none() => {
-                Some(self.accept(offer))
-            }
-            _ => None,
-        };
+        let offer = self.model.cure_offer();
+        let offer = offer.filter(|_| has_offers && watch.is_none() && line.is_none());
         let headline = depiction.headline.clone();
+        let is_lost_update = headline.as_ref().is_some_and(|it| it.is_about_lost_update());
+        let links_to_cure = is_lost_update && self.bar_form() == BarForm::Desk && demo.is_none();
         html! {
-            <Caption key="caption" {headline} {watch} {in_past} {line} {has_offers} {on_switch} />
+            <Caption key="caption" {headline} {watch} {in_past} {line} {has_offers} {offer} {links_to_cure} />
         }
     }
 
@@ -130,7 +126,7 @@ impl App {
                 { self.restart_all(depiction) }
                 { for has_heal.then(|| self.heal_all()) }
                 { for self.gossip_switch(depiction) }
-                { for self.repair_switch() }
+                { for self.cure_button() }
                 { for self.offer_of_setting() }
                 { for self.way_back_from_example().filter(|_| self.bar_form() != BarForm::Phone) }
                 <HoldAllBar key="hand" flights={depiction.stage.flights.clone()} holds_all={depiction.network.is_yours} />
@@ -149,14 +145,10 @@ impl App {
         })
     }
 
-    /// Renders the button that switches repair on, if that's offered and the screen is a phone's. Other screens show this
-    /// button in the headline.
-    fn repair_switch(&self) -> Option<Html> {
-        let offer = self.model.repair_offer().filter(|_| self.bar_form() == BarForm::Phone)?;
-        Some(html! {
-            <button key="repair" class="button restart-all" data-testid="switch-repair-on"
-                onclick={self.accept(&offer)}>{ page::switched_off::SWITCH_ON }</button>
-        })
+    /// Renders the button of the headline's remedy on a phone. Other screens show it in the headline.
+    fn cure_button(&self) -> Option<Html> {
+        let offer = self.model.cure_offer().filter(|_| self.bar_form() == BarForm::Phone)?;
+        Some(html! { <CureButton key="cure" {offer} class="button restart-all cure-button" /> })
     }
 
     /// Renders a button for the first follow-up action that the page suggests after a setting changes. It's only for
@@ -178,11 +170,6 @@ impl App {
             <button key="own-run" class="button restart-all" data-testid="back-to-my-run"
                 onclick={self.callbacks.link.sends(StoryMsg::BackToOwnRun)}>{ page::risks::BACK_TO_MY_RUN }</button>
         })
-    }
-
-    fn accept(&self, offer: &RepairOffer) -> Callback<MouseEvent> {
-        let (link, messages) = (self.callbacks.link.clone(), offer.messages.clone());
-        Callback::from(move |_| messages.iter().for_each(|msg| link.send(msg.clone())))
     }
 
     fn why_button(&self, depiction: &Depiction) -> Html {
@@ -230,6 +217,7 @@ impl App {
         let depiction = self.model.depiction();
         WorkbenchBar {
             is_partitioned: depiction.stage.is_partitioned,
+            shop: ShopPanel::of(self.model.run()),
             views: self.views(),
             branches: Rc::new(self.model.branches()),
             demo: self.model.run().cues().lecture().map(|card| card.number),
@@ -250,7 +238,6 @@ impl App {
             shown: self.model.page_view(),
             picture,
             has_load: self.model.document().offers_load(),
-            shop: ShopPanel::of(self.model.run()),
             place: if self.presents { ViewsPlace::Menu } else { self.screen.views },
         }
     }

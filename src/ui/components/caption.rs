@@ -2,9 +2,10 @@
 
 use super::ChangeOffers;
 use crate::app::change::ChangeLine;
+use crate::app::cure_offer::CureOffer;
 use crate::app::verdicts::CURE_LESSON;
 use crate::depiction::{CardTone, Cure, Headline};
-use crate::text::page::{conditions, labels, lesson, switched_off, workbench};
+use crate::text::page::{conditions, labels, lesson, workbench};
 use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -24,9 +25,12 @@ pub(crate) struct CaptionProps {
     /// Whether to show the buttons that go with `line`. On a phone, the caption has no room for them.
     #[prop_or_default]
     pub has_offers: bool,
-    /// The callback that switches on the setting named in the headline.
+    /// Whether to link to the lesson on preventing a lost update.
     #[prop_or_default]
-    pub on_switch: Option<Callback<MouseEvent>>,
+    pub links_to_cure: bool,
+    /// The button for the remedy that the headline names.
+    #[prop_or_default]
+    pub offer: Option<CureOffer>,
 }
 
 #[component]
@@ -45,10 +49,13 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     // A question matters as much as the sentence that sets it up.
     let is_question = props.watch.is_some() && text.ends_with('?');
     let (reason, detail) = if is_question { (text, "") } else { workbench::split(text) };
+    // Without its cause, a sloppy quorum's result would seem to break the rules.
+    let is_sloppy = props.headline.as_ref().is_some_and(|it| it.cure == Some(Cure::Strict));
+    let kept = if is_sloppy { workbench::split(detail).0 } else { "" };
     let comparison = props
         .line
         .as_ref()
-        .map(|line| if line.is_headline { String::new() } else { format!(" {}", line.text) });
+        .map(|line| if line.is_headline { String::new() } else { format!("{kept} {}", line.text) });
     let detail = comparison.as_deref().unwrap_or(detail);
     let is_long = reason.len() > LONG && (is_question || !detail.is_empty())
         || reason.len() + detail.len() > 2 * LONG;
@@ -71,16 +78,32 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         .clone()
         .filter(|_| props.has_offers)
         .map(|line| html! { <ChangeOffers {line} /> });
-    let switch = props.on_switch.clone().map(|onclick| html! {
-        <span class="change-offers">{ " " }<button class="plain-button" data-testid="switch-repair-on" {onclick}>{ switched_off::SWITCH_ON }</button></span>
+    let switch = props.offer.clone().map(|offer| {
+        html! { <span class="change-offers">{ " " }<CureButton {offer} class="plain-button" /></span> }
+    });
+    let lesson_link = props.links_to_cure.then(|| {
+        html! { <span class="change-offers">{ " " }<a href={lesson::address(CURE_LESSON)} data-testid="caption-cure">{ conditions::CURE }</a></span> }
     });
     let [reason, cause] = [reason, if has_cure { "" } else { cause }].map(lesson::unbroken);
     html! {
         <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption" data-compares={comparison.is_some().then_some("")}>
-            <span class="caption-text" dir={props.watch.is_some().then_some("auto")}><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }{ for offers }{ for switch }</span>
+            <span class="caption-text" dir={props.watch.is_some().then_some("auto")}><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }{ for offers }{ for switch }{ for lesson_link }</span>
             <span class="past-note" hidden={!props.in_past} title={labels::IN_PAST} data-testid="past-note">
                 { labels::IN_PAST_SHORT }
             </span>
         </p>
     }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct CureButtonProps {
+    pub offer: CureOffer,
+    pub class: &'static str,
+}
+
+#[component]
+pub(crate) fn CureButton(CureButtonProps { offer, class }: &CureButtonProps) -> Html {
+    let (link, messages) = (use_link(), offer.messages.clone());
+    let onclick = move |_| messages.iter().for_each(|msg| link.send(msg.clone()));
+    html! { <button class={*class} data-testid={offer.name} {onclick}>{ offer.label }</button> }
 }

@@ -1,7 +1,7 @@
 //! The lecture demo menu and the current demo's card.
 
 use super::icons::{Icon, icon};
-use crate::app::examples::LECTURE;
+use crate::app::examples::{LECTURE, READY_MADE};
 use crate::app::{
     Bookmark, Contents, DemoPanel, DemoState, FileMsg, LessonMsg, Msg, Slot, Tab, TimeMsg,
 };
@@ -39,19 +39,25 @@ pub(crate) struct DemoMenuProps {
 pub(crate) fn DemoMenu(props: &DemoMenuProps) -> Html {
     let link = use_link();
     let item = |number: usize| {
-        let example = LECTURE[number].example;
+        let (example, topic) = (LECTURE[number].example, LECTURE[number].topic);
         html! {
             <button key={number} class="menu-item" aria-current={(props.shown == Some(number)).then_some("true")}
                 popovertarget={MENU} popovertargetaction="hide" data-testid={format!("scene-{}", example.name)}
-                onclick={link.reads(move |_| Some(open_demo(&format!("example={}", example.name))))}>{ words::numbered(number, example.title) }</button>
+                onclick={link.reads(move |_| Some(open_demo(&format!("example={}", example.name))))}>
+                <span>{ words::numbered(number, example.title) }</span>{ " " }<span class="demo-topic">{ topic }</span>
+            </button>
         }
     };
+    let (first, rest): (Vec<_>, Vec<_>) =
+        (0..LECTURE.len()).partition(|it| READY_MADE.contains(&LECTURE[*it].example.name));
     html! {
         <>
             <button class="button opener" ~style={menu::anchor(MENU)} popovertarget={MENU} data-testid="scenes">{ words::SCENES }</button>
             <div id={MENU} popover="auto" ~style={menu::anchored(MENU)} class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
                 <h2 class="menu-title">{ words::MENU_TITLE }</h2>
-                <div class="demo-list">{ for (0..LECTURE.len()).map(item) }</div>
+                <div class="demo-list">{ for first.into_iter().map(item) }</div>
+                <h2 class="menu-title">{ words::MORE_SCENES }</h2>
+                <div class="demo-list">{ for rest.into_iter().map(item) }</div>
                 <p class="menu-note">{ words::MENU_NOTE }</p>
             </div>
         </>

@@ -3,7 +3,7 @@
 use super::blank::Blank;
 use super::demos::DemoMenu;
 use super::more_menu::{MORE_MENU, menu_item};
-use crate::app::{BranchMsg, ExportMsg, FileMsg, Panel};
+use crate::app::{BranchMsg, ExportMsg, FileMsg, Panel, ShopPanel};
 use crate::text::page::{
     actions, export, labels, link_code, notes, presenter as words, risks, setup,
 };
@@ -14,6 +14,7 @@ use yew::prelude::*;
 pub(crate) struct RunItemsProps {
     pub can_redo: bool,
     pub demo: Option<usize>,
+    pub shop: ShopPanel,
     pub on_panel: Callback<Panel>,
 }
 
@@ -26,6 +27,7 @@ pub(crate) fn RunItems(props: &RunItemsProps) -> Html {
             { menu_item("menu-actions", actions::TITLE, props.on_panel.reform(|_| Panel::Network)) }
             { menu_item("menu-setup", setup::TITLE, props.on_panel.reform(|_| Panel::Rules)) }
             { menu_item("menu-risks", risks::TITLE, props.on_panel.reform(|_| Panel::Risks)) }
+            { super::shop::traffic_item(props.shop, &link) }
             { menu_item("menu-start-over", labels::START_OVER, link.sends(FileMsg::StartOver)) }
             { item_if(props.can_redo, "redo", words::REDO, link.sends(BranchMsg::Redo)) }
             <DemoMenu shown={props.demo} />

@@ -2,7 +2,7 @@
 
 mod bar;
 
-pub(crate) use bar::{Classics, OPEN_RISKS, QuorumBar};
+pub(crate) use bar::{OPEN_RISKS, QuorumBar};
 
 use super::choice::choice_of;
 use super::icons::{Icon, icon};

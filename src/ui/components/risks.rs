@@ -20,12 +20,10 @@ pub(crate) struct RisksProps {
     pub shown: Option<Risk>,
     /// The button that returns to the user's own run. It goes into the row of the `shown` risk.
     pub way_back: Option<Html>,
-    /// Extra content, rendered below the answers.
-    pub children: Html,
 }
 
 #[component]
-pub(crate) fn Risks(RisksProps { panel, shown, way_back, children }: &RisksProps) -> Html {
+pub(crate) fn Risks(RisksProps { panel, shown, way_back }: &RisksProps) -> Html {
     let (link, on_compare) = (use_link(), use_compare());
     let listed = if panel.is_searching { Risk::VARIANTS.len() } else { panel.rows.len() };
     let rows = Risk::VARIANTS[..listed].iter().enumerate();
@@ -34,7 +32,6 @@ pub(crate) fn Risks(RisksProps { panel, shown, way_back, children }: &RisksProps
             <div class="panel-head"><h2 id={RISKS_TITLE} tabindex="-1">{ words::TITLE }</h2></div>
             <ul>{ for rows.map(|(at, risk)| row(*risk, panel.rows.get(at), *shown == Some(*risk), way_back.as_ref(), &link)) }</ul>
             <div class="risk-notes" data-testid="risk-notes">{ for panel.notes.iter().map(|note| html! { <p class="steps-note">{ note.clone() }</p> }) }</div>
-            { children.clone() }
             <div class="setup-foot">
                 <p class="steps-note">{ words::ASSUMPTIONS }</p>
                 <button class="plain-button" title={compare::labels::TIP} data-testid="compare-settings" onclick={on_compare}>{ labels::HOW_OFTEN }</button>

@@ -1,6 +1,7 @@
-//! The shop's card with its settings.
+//! The shop's card with its settings, and the buttons for its traffic.
 
 use super::choice::{Choice, SelectOption};
+use super::more_menu::menu_item;
 use crate::app::{ShopMsg, ShopPanel};
 use crate::checked::narrow;
 use crate::depiction::Traffic;
@@ -8,10 +9,12 @@ use crate::text::log;
 use crate::text::page::keys::number;
 use crate::text::page::shop::controls as words;
 use crate::time::SimDuration;
+use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use yew::prelude::*;
 
 pub(crate) const SHOP_TITLE: &str = "shop-title";
+const SWITCH: &str = "shop-switch";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ShopProps {
@@ -29,6 +32,37 @@ impl ShopPanel {
         } else {
             (words::OPEN, ShopMsg::Open(self.traffic))
         }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ShopButtonProps {
+    pub panel: ShopPanel,
+}
+
+/// Renders the bar's button that opens or closes the shop.
+#[component]
+pub(crate) fn TrafficButton(&ShopButtonProps { panel }: &ShopButtonProps) -> Html {
+    let onclick = use_link().sends(panel.switch().1);
+    html! {
+        <button class="button shop-button" aria-pressed={aria_bool(panel.is_open)} title={words::OPEN_TIP}
+            data-testid={SWITCH} {onclick}>{ words::TRAFFIC }</button>
+    }
+}
+
+/// Renders the same as an item of the header's menu, for a bar without room.
+pub(super) fn traffic_item(panel: ShopPanel, link: &AppLink) -> Html {
+    let label = if panel.is_open { words::STOP } else { words::START };
+    menu_item(SWITCH, label, link.sends(panel.switch().1))
+}
+
+/// Renders the switch for random kills, while the shop is open.
+#[component]
+pub(crate) fn KillsButton(&ShopButtonProps { panel }: &ShopButtonProps) -> Html {
+    let onclick = use_link().sends(ShopMsg::RandomKills(!panel.has_random_kills));
+    html! {
+        <button class="button shop-button" hidden={!panel.is_open} aria-pressed={aria_bool(panel.has_random_kills)}
+            title={words::KILLS_TIP} data-testid="random-kills" {onclick}>{ words::KILLS }</button>
     }
 }
 

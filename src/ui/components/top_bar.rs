@@ -5,7 +5,7 @@ use super::icons::{Icon, icon};
 use super::more_menu::{MoreMenu, menu_item};
 use super::undo::Undo;
 use super::view_switch::{ViewSwitch, ViewSwitchProps};
-use crate::app::{ClusterMsg, EarlierRun, FileMsg, LessonMsg, Msg, Tab, TeachMsg};
+use crate::app::{ClusterMsg, EarlierRun, FileMsg, LessonMsg, Msg, ShopPanel, Tab, TeachMsg};
 use crate::depiction::BranchPanel;
 use crate::text::page::{self, export, labels, lesson, link_code, teach, workbench};
 use crate::ui::link::{AppLink, use_link};
@@ -18,6 +18,7 @@ use yew::prelude::*;
 #[derive(PartialEq)]
 pub(crate) struct WorkbenchBar {
     pub is_partitioned: bool,
+    pub shop: ShopPanel,
     pub views: ViewSwitchProps,
     pub branches: Rc<BranchPanel>,
     /// The index of the current lecture demo.
@@ -103,7 +104,13 @@ fn run_items(bar: &WorkbenchBar, screen: Screen, link: &AppLink) -> Html {
     // A phone's bar has no room for these.
     let faults = screen.is_phone.then(|| {
         let split = || menu_item("split", page::controls::SPLIT_TIP, link.sends(ClusterMsg::Split));
-        html! { <><div>{ for (!bar.is_partitioned).then(split) }</div>{ super::wait::wait_row() }</> }
+        html! {
+            <>
+                { super::shop::traffic_item(bar.shop, link) }
+                <div>{ for (!bar.is_partitioned).then(split) }</div>
+                { super::wait::wait_row() }
+            </>
+        }
     });
     let earlier = |run: &EarlierRun| {
         let text = Rc::clone(&run.text);

@@ -1,9 +1,8 @@
 //! The switch between the stage's views: a row of the main ones with a menu of the others, or one menu of all.
 
 use super::icons::{Icon, icon};
-use crate::app::{ShopPanel, ViewMsg};
+use crate::app::ViewMsg;
 use crate::depiction::StageView;
-use crate::text::page::shop::controls::OPEN_TIP;
 use crate::text::page::views::{self, Picture};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::use_link;
@@ -21,7 +20,6 @@ pub(crate) struct ViewSwitchProps {
     pub picture: Picture,
     /// Whether the run has traffic or a capacity. The Load view has nothing to show without either.
     pub has_load: bool,
-    pub shop: ShopPanel,
     pub place: ViewsPlace,
 }
 
@@ -58,16 +56,12 @@ pub(crate) fn ViewSwitch(props: &ViewSwitchProps) -> Html {
         }
     };
     let others = StageView::ALL.iter().filter(|it| props.offers(**it) && !in_row.contains(it));
-    let (shop_label, shop_switch) = props.shop.switch();
     html! {
         <div class="view-switch" role="group" aria-label={views::SWITCH}>
             <>{ for in_row.iter().map(button) }</>
             { opener(props, !in_row.contains(&props.shown)) }
             <div id={MENU} popover="auto" ~style={menu::anchored(MENU)} class="menu menu-views" onkeydown={|event| menu::on_key(&event)}>
                 <>{ for others.map(item) }</>
-                <button class="menu-item shop-switch" popovertarget={MENU} popovertargetaction="hide"
-                    title={(!props.shop.is_open).then_some(OPEN_TIP)} data-testid="shop-switch"
-                    onclick={link.sends(shop_switch)}><b>{ shop_label }</b></button>
             </div>
         </div>
     }

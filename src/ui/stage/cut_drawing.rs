@@ -1,5 +1,6 @@
 //! Creates a partition by dragging a line across the stage, as an alternative to the partition form.
 
+use super::press::is_on_key;
 use crate::app::{ClusterMsg, MoveWord};
 use crate::depiction::{self, Area, End, NodeGlyph, Point, px};
 use crate::text::page;
@@ -47,7 +48,8 @@ pub(super) fn use_cut_drawing(room: &NodeRef, stage: &depiction::Stage) -> CutDr
         let may_cut =
             link.offers(MoveWord::Partition) && !stage.nodes.is_empty() && stage.sequence.is_none();
         Callback::from(move |event: PointerEvent| {
-            let is_meant = may_cut && event.is_primary() && event.button() == 0;
+            let is_meant =
+                may_cut && event.is_primary() && event.button() == 0 && !is_on_key(&event);
             let from = room.cast::<Element>().map(|room| browser::place_in(&event, &room));
             // Browsers snap a touch to a nearby node, and on a phone one is always near.
             let is_snapped = event.pointer_type() == "touch"

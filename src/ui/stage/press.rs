@@ -6,8 +6,8 @@ use crate::depiction::{FIRST_SHOPPER, KeyDot, Point, TreePlace};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
 use crate::ui::shown::Shown;
-use web_sys::MouseEvent;
-use yew::Callback;
+use web_sys::{Element, MouseEvent};
+use yew::{Callback, TargetCast};
 
 /// The attribute that names what a click on an element opens.
 const LEADS_TO: &str = "data-leads-to";
@@ -32,8 +32,15 @@ pub(super) fn hash_at(event: &MouseEvent) -> Option<TreePlace> {
 }
 
 pub(super) const TO_KEY: &str = "key";
+pub(super) const TO_KEY_DOT: &str = "key-dot";
 pub(super) const TO_DOTS: &str = "dots";
 pub(super) const TO_LINKS: &str = "links";
+
+/// Returns true if the event is on the key's dot or its name.
+pub(super) fn is_on_key(event: &MouseEvent) -> bool {
+    let key = format!(".key-handle, .spot[{LEADS_TO}^={TO_KEY}]");
+    event.target_dyn_into::<Element>().is_some_and(|it| it.matches(&key) == Ok(true))
+}
 
 /// Opens the clicked element's target, if it has one.
 pub(super) fn follow(
@@ -45,7 +52,7 @@ pub(super) fn follow(
 ) {
     let Some(mark) = browser::nearest_attribute(event, LEADS_TO) else { return };
     match (mark.as_str(), mark.split_once('-')) {
-        (TO_KEY, _) => on_show.emit(Shown::Key),
+        (TO_KEY | TO_KEY_DOT, _) => on_show.emit(Shown::Key),
         (TO_DOTS, _) => {
             let picture = browser::closest_at((event.client_x(), event.client_y()), ".stage");
             if let Some(dot) = picture.and_then(|it| nearest(dots, browser::place_in(event, &it))) {

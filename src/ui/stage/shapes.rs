@@ -1,10 +1,11 @@
 //! Draws a view's shapes and buttons, whichever view they come from.
 
+use super::key_handle::key_handle;
 use super::knob::knob;
 use super::marks::marks;
 use super::moving::MovingShapes;
 use super::node_button::over;
-use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
+use super::press::{TO_DOTS, TO_KEY, TO_KEY_DOT, to_hash, to_node};
 use crate::app::{ClusterMsg, ExportMsg, FileMsg, HistoryMsg, LoadMsg, Msg, ViewMsg, WhyMsg};
 use crate::depiction::{
     Drawing, HistoryAction, Hue, Shape, Spot, SpotTarget, StageAction, StageButton, px,
@@ -68,6 +69,7 @@ fn spot(&Spot { area, target }: &Spot) -> Html {
     let target = match target {
         SpotTarget::Node(node) => to_node(node),
         SpotTarget::Key => TO_KEY.to_owned(),
+        SpotTarget::KeyDot => TO_KEY_DOT.to_owned(),
         SpotTarget::Dots => TO_DOTS.to_owned(),
         SpotTarget::Hash(place) => to_hash(place),
     };
@@ -104,6 +106,7 @@ pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
             StageAction::History(HistoryAction::Move(handle)) => {
                 return knob(button, handle, &link);
             }
+            StageAction::MoveKey(dial) => return key_handle(button, dial, &link),
             StageAction::CompareVersion(version) => ViewMsg::CompareVersion(version).into(),
         };
         // A disabled button would drop the focus when a stepper reaches its limit.

@@ -103,7 +103,9 @@ impl Editor {
         for ((draft, awaited), client) in
             self.drafts.iter_mut().zip(&self.connecting).zip(world.clients())
         {
-            let reached = client.connection.filter(|(op, _)| Some(*op) == *awaited);
+            let is_awaited =
+                |op| awaited.is_some_and(|it| op == it || draft.is_assigned && op > it);
+            let reached = client.connection.filter(|(op, _)| is_awaited(*op));
             let Some(mut node) = reached.map(|(_, node)| node).or(draft.coordinator.map(NodeId))
             else {
                 continue;

@@ -13,14 +13,14 @@ use crate::dynamo::message::{MessageKind, Outcome};
 
 const STALE: &str = "3 nodes, W = 2, R = 1, strict\n\nAlice puts 1 via A\nAlice puts 2 via A\n  Drop the write to C\nBob gets via C\n";
 
-fn type_text(model: &mut Model, text: &str) -> TextPanel {
+pub(super) fn type_text(model: &mut Model, text: &str) -> TextPanel {
     for msg in [TextMsg::Open, TextMsg::Type(text.into()), TextMsg::Pause] {
         update(model, msg);
     }
     panel(model)
 }
 
-fn panel(model: &Model) -> TextPanel {
+pub(super) fn panel(model: &Model) -> TextPanel {
     model.run().outline().text_panel().expect("an open text")
 }
 
@@ -29,11 +29,13 @@ fn add(model: &mut Model, lines: &str) {
     click(model, TextMsg::AddSteps);
 }
 
-fn words(model: &Model) -> Vec<String> {
-    let line = |it: &crate::text::forms::Phrase| {
-        format!("{}{}{}", it.before, it.subject, it.after).replace('\u{a0}', " ")
+pub(super) fn words(model: &Model) -> Vec<String> {
+    let line = |row: &std::rc::Rc<super::StepRow>| {
+        let (gap, it) = (row.gap.as_ref().map(|gap| format!("{gap} ")), &row.phrase);
+        format!("{}{}{}{}", gap.unwrap_or_default(), it.before, it.subject, it.after)
+            .replace('\u{a0}', " ")
     };
-    rows(model).iter().map(|it| line(&it.phrase)).collect()
+    rows(model).iter().map(line).collect()
 }
 
 #[test]

@@ -102,6 +102,21 @@ fn styles(geometry: &Geometry) -> Vec<Style> {
     styles
 }
 
+/// Returns the styles to try on each stack, the best last, once `styles[shared]` fits them all. Carts that list all their
+/// items keep that one size and layout, and only their notes grow. Shortened carts may list more, in the same type.
+fn upgrades(styles: &[Style], shared: Option<usize>) -> Vec<Style> {
+    match shared.map(|at| styles[at]) {
+        Some(Style { note: NoteLength::Full, .. }) => Vec::new(),
+        Some(style) if style.chip.listing == Listing::Whole => {
+            vec![Style { note: NoteLength::Full, ..style }]
+        }
+        _ => {
+            let richer = styles[..shared.unwrap_or(styles.len())].iter().rev();
+            richer.filter(|it| it.chip.letters <= TEXT_SMALL).copied().collect()
+        }
+    }
+}
+
 /// A node whose carts or remarks need room outside the ring, with the spot chosen for them so far.
 struct Tenant<'a> {
     node: usize,
@@ -112,7 +127,7 @@ struct Tenant<'a> {
 }
 
 /// Returns the drawn pieces of each node's stack of carts. It first finds the most detailed style that fits every node's
-/// carts, so that no stack crowds out another. Then each stack gets more detail if there's room.
+/// carts, so that no stack crowds out another. Then each stack says more if there's room.
 pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Vec<Piece>> {
     let layout = &geometry.layout;
     let rows = rows(layout, facts);
@@ -157,7 +172,7 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         }
         false
     });
-    for style in styles[..shared.unwrap_or(styles.len())].iter().rev() {
+    for style in &upgrades(&styles, shared) {
         let mut stuck = holders.clone();
         stuck.retain(|at| !place(&mut tenants, *at, style));
         // A neighbor that has just changed its shape may have made room.

@@ -191,15 +191,14 @@ impl Geometry {
 
     fn shop_hub(&self, ring: &RingFacts, facts: &ShopFacts) -> Hub {
         let failing = facts.failing_carts(&ring.ring);
-        let mut lines = match facts.settled {
-            Some(second) => {
-                let role =
-                    if second.saved == second.visits { Role::StatusGood } else { Role::StatusBad };
-                let share = Line::strong(vec![shop::percent(second.saved, second.visits)], role);
+        let mut lines = match &facts.saved {
+            Some(saved) => {
+                let role = if saved.is_nearly_all { Role::StatusGood } else { Role::StatusBad };
+                let share = Line::strong(vec![saved.percent.clone()], role);
                 let letters = if self.frame.banner.is_some() { TEXT_LARGE } else { 22.0 };
                 vec![
                     Line { letters, ..share },
-                    Line::caption(words::saved_at(second.number).into()),
+                    Line::caption(words::saved_during(&saved.seconds).into()),
                 ]
             }
             None => shop::visited(facts.carts.len()).map(|text| Line::caption(vec![text])).into(),

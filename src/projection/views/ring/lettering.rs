@@ -138,6 +138,14 @@ impl<'a> Lettering<'a> {
         )
     }
 
+    /// Returns a label that says where the user is holding the key.
+    fn held_position(&self, name: &str, taken: &[Area]) -> Option<Label> {
+        let (held, _) = self.track.facts.held_key?;
+        let font = self.track.geometry.layout.font(TEXT, 700);
+        let texts = page::ring::held_at(name, &short_number(held.number, 3), held.springs_back);
+        texts.iter().find_map(|text| self.outside_key(text, font, taken))
+    }
+
     /// Returns labels with the key's name, and with its hash if there's room. The page shows the hash only on request.
     pub fn key_labels(&self, taken: &[Area]) -> Vec<Label> {
         let Track { geometry, facts, key_turn, .. } = *self.track;
@@ -147,12 +155,17 @@ impl<'a> Lettering<'a> {
         }
         let font = layout.font(TEXT, 700);
         let name = font.fitted_name(&facts.key_name, layout.units(90.0));
-        if let Some(label) = self.equation(&name, taken) {
+        if let Some(label) =
+            self.equation(&name, taken).or_else(|| self.held_position(&name, taken))
+        {
             return vec![label];
         }
         let small = layout.font(TEXT_SMALL, 500);
-        let position =
-            page::hash(&facts.key_number.map_or_else(|| hash(facts), |number| number.to_string()));
+        let position = match (facts.key_number, facts.is_key_placed) {
+            (number, true) => page::ring::placed(number),
+            (Some(number), false) => page::hash(&number.to_string()),
+            (None, false) => page::hash(&hash(facts)),
+        };
         let pitch = tenths(1.15 * font.size);
         let outside = || self.outside_key(&name, font, taken);
         let inside = || {

@@ -15,8 +15,8 @@ use crate::depiction::{Action, Depiction, Knob, NodeState, StageView};
 use crate::text::page;
 use crate::ui::app::App;
 use crate::ui::components::{
-    Actions, AskClass, BarForm, ChangeOffers, Classics, ClockForm, CompareButton, CompareCard,
-    Delays, DiskRestore, EditedPart, Exit, KeysCard, KnobList, LinkRules, LoadCard,
+    Actions, AskClass, BarForm, ChangeOffers, ClockForm, CompareButton, CompareCard, Delays,
+    DiskRestore, EditedPart, Exit, KeysCard, KillsButton, KnobList, LinkRules, LoadCard,
     MessageInspector, NetworkPresets, NodeInspector, OwnClocks, OwnHistory, OwnRing, PartitionCard,
     PlacesCard, RepairCard, ReplayOn, ReplicasCard, RequestCard, Risks, Setup, ShopCard, Side,
     Steps, StoryText, WaitingList, WatchButton, WhyCard, own_history_button,
@@ -102,9 +102,7 @@ impl App {
             Column::Compare => html! { <CompareCard panel={ComparePanel::of(self.model.run())} /> },
             Column::Risks => html! {
                 <Risks panel={self.model.risk_panel().cloned().unwrap_or_default()} shown={self.model.shown_risk()}
-                    way_back={self.way_back_from_example().filter(|_| self.bar_form() == BarForm::Phone)}>
-                    if self.bar_form() == BarForm::Desk { <Classics panel={depiction.quorum.clone()} /> }
-                </Risks>
+                    way_back={self.way_back_from_example().filter(|_| self.bar_form() == BarForm::Phone)} />
             },
             Column::OwnRing => html! { <OwnRing card={self.model.own_ring()} /> },
             Column::OwnClocks => html! { <OwnClocks form={self.model.own_clocks().clone()} /> },
@@ -238,9 +236,10 @@ impl App {
                 </LoadCard>
             });
         }
-        let worst = depiction.strip.as_ref()?.worst;
+        let (panel, worst) = (ShopPanel::of(self.model.run()), depiction.strip.as_ref()?.worst);
         Some(html! {
-            <ShopCard panel={ShopPanel::of(self.model.run())}>
+            <ShopCard {panel}>
+                <>if self.bar_form() != BarForm::Desk { <KillsButton {panel} /> }</>
                 <CompareButton />
                 <ReplayOn presets={other_systems(self.model.run())} in_shop=true />
                 <WatchButton {worst} />

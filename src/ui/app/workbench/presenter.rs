@@ -1,7 +1,7 @@
 //! The workbench in the presenter view: a headline, the stage and one bar. Panels open on demand.
 
 use super::Column;
-use crate::app::{DemoPanel, Panel};
+use crate::app::{DemoPanel, Panel, ShopPanel};
 use crate::depiction::{BranchPanel, Depiction, px};
 use crate::text::page::{labels, presenter as words, steps};
 use crate::ui::app::App;
@@ -93,7 +93,8 @@ impl App {
             <div id={MORE_MENU} popover="auto" class="menu menu-presenter" data-testid={MORE_MENU}
                 onclick={|event| menu::close_after_choice(MORE_MENU, &event)}>
                 <div class="menu-columns" onkeydown={|event| menu::on_key(&event)}>
-                    <RunItems can_redo={branches.redo.is_some()} demo={self.model.run().cues().lecture().map(|card| card.number)} on_panel={&callbacks.on_panel} />
+                    <RunItems can_redo={branches.redo.is_some()} demo={self.model.run().cues().lecture().map(|card| card.number)}
+                        shop={ShopPanel::of(self.model.run())} on_panel={&callbacks.on_panel} />
                     <ScreenItems on_notes={self.model.is_in_demo().then(|| self.notes_switch(false).1)}
                         on_blank={&callbacks.on_blank} on_present={&callbacks.on_present} />
                 </div>

@@ -70,7 +70,7 @@ pub(crate) fn BarClient(props: &BarClientProps) -> Html {
                 <>{ for form.has_value().then(|| value(props, data_type, &link)) }</>
                 <div class="bar-follow-up">{ for follow_up }</div>
             </div>
-            <div class="bar-ask"><>{ requests }</><>{ for via }</></div>
+            <div class="bar-ask" data-client={panel.name.clone()}><>{ requests }</><>{ for via }</></div>
         </div>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{answer_stepper, copies_stepper, fixed, is_w_or_r, named_levels, sloppy_switch};
 use crate::app::{ClusterMsg, Panel};
-use crate::depiction::{Classic, CountRow, QuorumCount, QuorumPanel};
+use crate::depiction::{Classic, CountRow, QuorumCount, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, controls as words, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::BarForm;
@@ -39,9 +39,7 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
     let is_in_row = props.form == BarForm::Desk;
-    // A button that names the rules confirms the choice, so its menu needn't cover the stage.
-    let after_switch =
-        (props.form == BarForm::Presenter).then(|| Callback::from(|_| menu::close(MENU)));
+    let has_menu = !is_in_row || panel.n_by_center.is_empty();
     let answers = panel.counts.iter().filter(|row| is_w_or_r(row)).map(|row| {
         let [_, shows_r, shows_w] = link.offer.counts;
         if row.count == QuorumCount::R && !shows_r {
@@ -59,30 +57,68 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
             <div class="quorum-row">
                 { copies_stepper(panel, &link) }
                 { for answers }
-                if !is_in_row {
+                if has_menu {
                     { menu_button(props) }
                 } else {
+                    { arithmetic(panel) }
+                }
+                if is_in_row {
                     if panel.can_be_sloppy() {
                         { sloppy_switch(words::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }
                     }
                     { risks(props) }
                 }
             </div>
-            if !is_in_row {
-                <div id={MENU} popover="auto" ~style={menu::anchored(MENU)} class="menu menu-quorum" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
-                    <div>
-                        if panel.n_by_center.is_empty() {
-                            <h2 class="menu-title">{ words::CLASSICS }</h2>
-                            { classics(panel, Form::Menu, &link) }
-                        }
-                        if panel.can_be_sloppy() {
-                            <div onclick={after_switch}>{ sloppy_switch(labels::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }</div>
-                        }
-                        { risks(props) }
-                    </div>
-                </div>
+            if has_menu {
+                { menu(props, &link) }
             }
         </div>
+    }
+}
+
+/// Renders the classic settings, and the controls that the bar has no room for.
+fn menu(props: &QuorumBarProps, link: &AppLink) -> Html {
+    let panel = &props.panel;
+    // A button that names the rules confirms the choice, so its menu needn't cover the stage.
+    let after_switch =
+        (props.form == BarForm::Presenter).then(|| Callback::from(|_| menu::close(MENU)));
+    html! {
+        <div id={MENU} popover="auto" ~style={menu::anchored(MENU)} class="menu menu-quorum" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
+            <div>
+                if panel.n_by_center.is_empty() {
+                    <h2 class="menu-title">{ words::CLASSICS }</h2>
+                    { classics(panel, link) }
+                    <p class="menu-note" hidden={!panel.can_be_sloppy()}>{ words::CLASSICS_ARE_STRICT }</p>
+                }
+                if props.form != BarForm::Desk {
+                    if panel.can_be_sloppy() {
+                        <div onclick={after_switch}>{ sloppy_switch(labels::SLOPPY, panel.sloppy, props.idle_sloppy, link) }</div>
+                    }
+                    { risks(props) }
+                }
+            </div>
+        </div>
+    }
+}
+
+impl QuorumBarProps {
+    /// Returns true if the comparison of R + W with N is the label of the menu's button. A phone has no room for it beside
+    /// named levels.
+    fn has_label(&self) -> bool {
+        self.form == BarForm::Desk || self.form == BarForm::Phone && !self.has_levels
+    }
+}
+
+/// Renders the comparison of R + W with N, and says so if stand-ins void its promise.
+fn arithmetic(panel: &QuorumPanel) -> Html {
+    let is_sloppy = matches!(panel.verdict, QuorumVerdict::SloppyOverlap { .. });
+    html! {
+        <span class="arithmetic" data-testid="arithmetic" data-verdict={variant(panel.verdict)}>
+            if let Some(comparison) = words::arithmetic(panel) {
+                <span translate="no">{ comparison }{ if is_sloppy { "," } else { "" } }</span>
+                if is_sloppy { { " " }<span>{ words::BUT_SLOPPY }</span> }
+            }
+        </span>
     }
 }
 
@@ -98,10 +134,19 @@ fn menu_button(props: &QuorumBarProps) -> Html {
         }
         BarForm::Desk | BarForm::Phone => None,
     };
+    let has_words = rules.is_some() || props.has_label() && words::arithmetic(panel).is_some();
+    let class = match rules {
+        Some(_) => "opener named-rules",
+        None if props.has_label() => "opener quorum-label",
+        None => "quorum-more",
+    };
     html! {
-        <button class={classes!("button", if rules.is_some() { "opener named-rules" } else { "quorum-more" })}
-            ~style={menu::anchor(MENU)} popovertarget={MENU} aria-label={rules.is_none().then_some(words::MORE_SETTINGS)} title={words::MORE_SETTINGS}
-            data-testid="quorum-more">{ rules.map_or_else(|| icon(Icon::More), Html::from) }</button>
+        <button class={classes!("button", class)} ~style={menu::anchor(MENU)} popovertarget={MENU}
+            aria-label={(!has_words).then_some(words::MORE_SETTINGS)} title={words::MORE_SETTINGS} data-testid="quorum-more">
+            { rules.unwrap_or_default() }
+            if props.has_label() { { arithmetic(panel) } }
+            if !has_words { { icon(Icon::More) } }
+        </button>
     }
 }
 
@@ -109,7 +154,7 @@ fn risks(props: &QuorumBarProps) -> Html {
     let is_in_menu = props.form != BarForm::Desk;
     html! {
         <p class="quorum-risks">
-            <span translate="no" data-testid="arithmetic" data-verdict={variant(props.panel.verdict)}>{ words::arithmetic(&props.panel) }</span>
+            if !props.has_label() { { arithmetic(&props.panel) } }
             <button id={OPEN_RISKS} class="plain-button" popovertarget={is_in_menu.then_some(MENU)} popovertargetaction={is_in_menu.then_some("hide")}
                 data-testid={OPEN_RISKS} onclick={props.on_panel.reform(|_| Panel::Risks)}>{ page::risks::TITLE }</button>
         </p>
@@ -129,41 +174,12 @@ fn level(row: &CountRow, n: u8, link: &AppLink) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct ClassicsProps {
-    pub panel: Rc<QuorumPanel>,
-}
-
-/// Renders buttons for the classic quorum settings on a desktop, whose bar has no menu for them.
-#[component]
-pub(crate) fn Classics(ClassicsProps { panel }: &ClassicsProps) -> Html {
-    let link = use_link();
-    html! {
-        if panel.n_by_center.is_empty() {
-            <div class="segments classics" role="group" aria-label={words::CLASSICS}>{ classics(panel, Form::Row, &link) }</div>
-        }
-    }
-}
-
-#[derive(Clone, Copy)]
-enum Form {
-    Menu,
-    Row,
-}
-
-fn classics(panel: &QuorumPanel, form: Form, link: &AppLink) -> Html {
+fn classics(panel: &QuorumPanel, link: &AppLink) -> Html {
     let item = |(at, &classic): (usize, &Classic)| {
         let (name, (w, r)) = (words::classic(classic), classic.counts(panel.answers_most));
-        let (id, is_chosen) = (format!("classic-{at}"), aria_bool(classic.is_chosen(panel)));
-        let onclick = link.sends(ClusterMsg::Classic(classic));
-        match form {
-            Form::Menu => html! {
-                <button class="menu-item" aria-pressed={is_chosen} popovertarget={MENU} popovertargetaction="hide"
-                    data-testid={id} {onclick}><b>{ words::setting(w, r) }</b>{ " " }{ name }</button>
-            },
-            Form::Row => html! {
-                <button class="segment" aria-pressed={is_chosen} title={name} data-testid={id} {onclick}>{ words::setting(w, r) }</button>
-            },
+        html! {
+            <button class="menu-item" aria-pressed={aria_bool(classic.is_chosen(panel))} popovertarget={MENU} popovertargetaction="hide"
+                data-testid={format!("classic-{at}")} onclick={link.sends(ClusterMsg::Classic(classic))}><b>{ words::setting(w, r) }</b>{ " " }{ name }</button>
         }
     };
     Classic::VARIANTS.iter().enumerate().map(item).collect()

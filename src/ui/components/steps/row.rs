@@ -60,7 +60,7 @@ pub(super) fn Row(props: &RowProps) -> Html {
                 <span class="step-number">{ row.number }</span>{ " " }
                 <span class="step-words" data-testid="step-words">
                     if row.is_during { <span class="visually-hidden">{ words::MEANWHILE }</span> }
-                    { row.phrase.before.clone() }<b translate="no">{ row.phrase.subject.clone() }</b>{ row.phrase.after.clone() }
+                    { row.gap.as_ref().map(|gap| format!("{gap} ")).unwrap_or_default() + &row.phrase.before }<b translate="no">{ row.phrase.subject.clone() }</b>{ row.phrase.after.clone() }
                 </span>{ " " }
                 <>{ for result(row) }</>
                 <>{ for row.verdict.as_ref().map(verdict) }</>
