@@ -3,9 +3,11 @@
 
 use super::open_run::OpenRun;
 use super::outbox::Outbox;
-use super::{Msg, ViewMsg};
+use super::state::notices::Topic;
+use super::{Msg, Tone, ViewMsg};
 use crate::checked::narrow;
 use crate::depiction::HeldKey;
+use crate::text::page::ring;
 
 /// How many presses of an arrow key take the key once around a large ring.
 const PRESSES_A_TURN: u128 = 72;
@@ -46,6 +48,16 @@ impl OpenRun {
                 given.from.wrapping_add_unsigned(narrow(offset))
             }
             KeyMove::Place if springs_back => return,
+            KeyMove::Release if springs_back => {
+                if self.selection.held_key.take().is_some() {
+                    outbox.notices.show_about(
+                        Topic::Key,
+                        Tone::Information,
+                        ring::KEY_STAYS.into(),
+                    );
+                }
+                return;
+            }
             KeyMove::Place | KeyMove::Release | KeyMove::Cancel => {
                 self.selection.held_key = None;
                 if let Some(held) = held.filter(|_| !springs_back && change != KeyMove::Cancel)

@@ -174,10 +174,20 @@ impl DemoPlayer<'_> {
     pub(in crate::app) fn follow_demo(&mut self, bookmark: &mut Option<Bookmark>) {
         let Some(mut demo) = self.mode.take_demo() else { return };
         let is_on_script = demo.is_on_script(self.document.history());
-        if is_on_script && let Some(until) = demo.until {
-            if self.document.here() >= until && !self.playback.is_paused() {
-                self.playhead().stop_at(until);
-            }
+        if is_on_script
+            && let Some(until) = demo.until
+            && self.document.here() >= until
+            && !self.playback.is_paused()
+        {
+            self.playhead().stop_at(until);
+        }
+        // A jump must show the same key as playing there does.
+        let has_jumped = bookmark
+            .as_ref()
+            .is_some_and(|it| Rc::ptr_eq(&it.slot, &demo.slot) && it.at != self.document.time())
+            && demo.is_as_written(self.document.history())
+            && self.playback.visit.is_none();
+        if is_on_script && (demo.until.is_some() || has_jumped) {
             self.editor.follow_clients(self.document.world(), self.selection);
         }
         if is_on_script {

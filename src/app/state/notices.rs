@@ -26,6 +26,8 @@ pub(in crate::app) enum Topic {
     NewRun,
     /// The notice that choosing one of the classic quorum settings has turned sloppy quorums off.
     Sloppy,
+    /// The notice that a dragged key has sprung back.
+    Key,
     /// The notice that a long run is loading.
     Loading,
     /// What the user should know about the link that the browser is copying.

@@ -86,3 +86,10 @@ fn start_over_offers_the_opening_cluster_after_a_scene() {
         assert_eq!(model.drafts(), workbench("workbench").drafts(), "{scene}");
     }
 }
+
+#[test]
+fn a_jump_to_a_scenes_end_shows_the_key_of_its_last_request() {
+    let mut model = workbench("example=one-seat");
+    update(&mut model, TimeMsg::JumpToEnd);
+    assert_eq!(&*model.run.selection.key, "seat:12");
+}

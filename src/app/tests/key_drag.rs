@@ -70,6 +70,7 @@ fn after_the_first_step_the_key_springs_back() {
     assert_eq!((number(&model), drawn_replicas(&model)), (Some(200), vec![0, 4, 5]));
     update(&mut model, KeyMove::Release);
     assert_eq!((model.saved_run(), &model.depiction().stage), (run, &stage));
+    assert_eq!(super::live::last_notice(&model), Some(crate::text::page::ring::KEY_STAYS));
 }
 
 #[test]

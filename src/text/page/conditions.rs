@@ -15,6 +15,7 @@ pub(crate) const TRY_AGAIN_TIP: &str = "Make the same change to the current valu
 pub(crate) const SERIAL_GET: &str = "Serial get";
 pub(crate) const SERIAL_GET_TIP: &str = "Read through Paxos, which finishes any unfinished put";
 pub(crate) const CURE: &str = "The cure: put only if";
+pub(crate) const CURE_LESSON: &str = "Lesson: how to prevent it";
 pub(crate) const REJECTED: &str = "rejected";
 
 pub(crate) fn switch_meaning(key: &str, condition: &Condition) -> String {

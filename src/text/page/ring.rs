@@ -122,6 +122,9 @@ pub(crate) enum Errand {
     LateReply,
 }
 
+pub(crate) const KEY_STAYS: &str =
+    "That was a preview, because the steps depend on the key's place. Start over to move it.";
+
 /// Says that the scenario gives a key its position, which is `number` on a ring with numbers.
 pub(crate) fn placed(number: Option<i64>) -> String {
     number.map_or_else(|| "placed".to_owned(), |number| format!("placed at {number}"))

@@ -82,7 +82,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         html! { <span class="change-offers">{ " " }<CureButton {offer} class="plain-button" /></span> }
     });
     let lesson_link = props.links_to_cure.then(|| {
-        html! { <span class="change-offers">{ " " }<a href={lesson::address(CURE_LESSON)} data-testid="caption-cure">{ conditions::CURE }</a></span> }
+        html! { <span class="change-offers">{ " " }<a href={lesson::address(CURE_LESSON)} data-testid="caption-cure">{ conditions::CURE_LESSON }</a></span> }
     });
     let [reason, cause] = [reason, if has_cure { "" } else { cause }].map(lesson::unbroken);
     html! {
