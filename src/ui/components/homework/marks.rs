@@ -8,17 +8,13 @@ use crate::app::homework::{
 use crate::depiction::ReviewRow;
 use crate::text::page::{self, homework, marks as words};
 use crate::ui::browser;
-use crate::ui::link::AppLink;
+use crate::ui::link::{AppLink, use_link};
 use yew::prelude::*;
 
 pub(super) fn marks(marking: &Marking, grading: Option<&Grading>, link: &AppLink) -> Html {
     let given = marking
         .given()
         .and_then(|it| browser::whole_link(&TeachingPage::Assignment.link(&it.code())));
-    let onchange = link.reads(|event: Event| {
-        let text = browser::value_of(&event);
-        Some(HomeworkMsg::TypeAssignment(browser::fragment_of(&text).unwrap_or(text)).into())
-    });
     let assignment = &marking.assignment;
     let what = match marking.origin {
         Origin::Receipts if assignment.is_empty() => String::new(),
@@ -35,10 +31,7 @@ pub(super) fn marks(marking: &Marking, grading: Option<&Grading>, link: &AppLink
             <div class="marks-input">
                 <DropZone />
                 <div class="card">
-                    <label class="form-field">{ words::ASSIGNMENT }
-                        <input class="field" placeholder={words::ASSIGNMENT_HINT} data-testid="marks-assignment"
-                            value={given.unwrap_or_default()} {onchange} />
-                    </label>
+                    <AssignmentField given={given.unwrap_or_default()} />
                     <p hidden={what.is_empty()} data-testid="marks-what">{ what.clone() }</p>
                     <p class="homework-warning">{ homework::HONESTY }</p>
                 </div>
@@ -49,6 +42,27 @@ pub(super) fn marks(marking: &Marking, grading: Option<&Grading>, link: &AppLink
                 { results(marking, grading, link) }
             }
         </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct AssignmentFieldProps {
+    given: String,
+}
+
+/// Renders the field for the assignment's link. It is a separate component so that progress in marking doesn't discard typed input.
+#[component]
+fn AssignmentField(props: &AssignmentFieldProps) -> Html {
+    let link = use_link();
+    let onchange = link.reads(|event: Event| {
+        let text = browser::value_of(&event);
+        Some(HomeworkMsg::TypeAssignment(browser::fragment_of(&text).unwrap_or(text)).into())
+    });
+    html! {
+        <label class="form-field">{ words::ASSIGNMENT }
+            <input class="field" placeholder={words::ASSIGNMENT_HINT} data-testid="marks-assignment"
+                value={props.given.clone()} {onchange} />
+        </label>
     }
 }
 
