@@ -86,6 +86,8 @@ enum CliCommand {
         json: bool,
         #[arg(long, help = program::STRICT)]
         strict: bool,
+        #[arg(long, help = program::CHECK_ANSWERS)]
+        answers: bool,
         #[arg(long, value_name = "N", help = program::SEED)]
         seed: Option<u64>,
     },
@@ -138,7 +140,9 @@ fn perform(command: CliCommand) -> Result<CommandOutput, ExitCode> {
         CliCommand::Serve(options) => serve::serve("", &options),
         CliCommand::Open { file, options } => serve::open(&file, &options),
         CliCommand::Run { file, json, until } => run::run(&file, json, until),
-        CliCommand::Check { files, json, strict, seed } => check::check(&files, json, strict, seed),
+        CliCommand::Check { files, json, strict, answers, seed } => {
+            check::check(&files, check::Options { json, strict, answers, seed })
+        }
         CliCommand::Story { file } => story::story(&file),
         CliCommand::Why(options) => why::why(&options),
         CliCommand::Risks(options) => risks::risks(&options),

@@ -16,6 +16,7 @@ pub(crate) mod revisions;
 mod roster;
 mod sheet;
 pub(crate) mod spoken;
+pub(crate) mod statement;
 pub(crate) mod work;
 
 pub(crate) use assignment::Assignment;

@@ -20,7 +20,8 @@ mod tests;
 mod tokens;
 mod typed;
 
-pub(crate) use migrate::migrated;
+pub(crate) use labeled::with_words;
+pub(crate) use migrate::{migrated, migrated_scenario, with_same_run};
 pub(crate) use print::{Ending, line_of, print, setup_lines};
 pub(crate) use results::{LineResult, StoryResults, skip_reasons};
 pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students, is_private};

@@ -58,8 +58,8 @@ pub(crate) struct NotedStory {
 /// What happens to each story while its run is at hand. The runs of long notes would be too large to keep.
 #[derive(Clone, Copy, Default)]
 struct Treatment {
-    /// Whether to refuse an answer that depends on the seed.
-    tries_seeds: bool,
+    /// Whether to refuse an unfair question, such as one whose answer depends on the seed.
+    is_for_marks: bool,
     figure_width: Option<FigureWidth>,
 }
 
@@ -69,15 +69,15 @@ impl Notes {
         Self::play(text, Treatment::default())
     }
 
-    /// Works like [`Self::read`], and also refuses an answer that depends on the seed.
+    /// Works like [`Self::read`], and also refuses an unfair question.
     pub fn check(text: &str) -> Result<Self, Vec<Problem>> {
-        Self::play(text, Treatment { tries_seeds: true, figure_width: None })
+        Self::play(text, Treatment { is_for_marks: true, figure_width: None })
     }
 
     /// Works like [`Self::check`], and also draws each story.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn illustrate(text: &str, width: FigureWidth) -> Result<Self, Vec<Problem>> {
-        Self::play(text, Treatment { tries_seeds: true, figure_width: Some(width) })
+        Self::play(text, Treatment { is_for_marks: true, figure_width: Some(width) })
     }
 
     fn play(text: &str, treatment: Treatment) -> Result<Self, Vec<Problem>> {
@@ -118,7 +118,7 @@ impl NotedStory {
         let story = load::story(&std::mem::take(&mut block.text));
         let placed = |all: &[Problem]| Vec::from_iter(all.iter().map(|it| block.placed(it)));
         story.check().map_err(|it| placed(&it))?;
-        let review = story.review(treatment.tries_seeds);
+        let review = story.review(treatment.is_for_marks);
         let faults = story.reading.faults(&review);
         if !faults.is_empty() {
             return Err(placed(&faults));

@@ -1,23 +1,33 @@
 //! A teacher's questions about their own story. An `Answer:` line says what to measure, and the story's run gives the value.
 //!
-//! `measure` reads the line, `scope` finds the request or write that it names, and `solve` measures the run.
+//! `measure` reads the line, `readings` decides when it's answered, `scope` finds the request or write that it names, and
+//! `solve` measures the run. `fairness` and `assumptions` make sure that a student has all that the answer takes.
 
+mod assumptions;
 mod choices;
+mod fairness;
 mod measure;
 mod menu;
+mod moment;
+mod readings;
 mod scope;
 mod solve;
+mod textbook;
 
+pub(crate) use assumptions::{Assumptions, CatchUp};
+pub(crate) use fairness::shows_replicas;
 pub(crate) use measure::StoryMeasure;
 pub(crate) use menu::Offer;
+pub(crate) use moment::Moment;
 pub(crate) use solve::Solver;
 
 use crate::lesson::Answer;
 use crate::scenario::{LineLabel, TeacherLine};
-use crate::sim::story::{EVENTS_MAX, RecordedStep, Start, Story};
+use crate::sim::story::{RecordedStep, Start};
 use crate::text::question as words;
-use scope::Scope;
+use readings::{AskedLines, Reader};
 use std::ops::Range;
+use std::rc::Rc;
 
 /// An `Ask:` with its `Answer:`.
 #[derive(Clone, Debug)]
@@ -26,10 +36,23 @@ pub(crate) struct StoryQuestion {
     pub ask: usize,
     /// The index of the `Answer:`.
     pub answer: usize,
+    pub moment: Moment,
     /// The steps that play between the question and its answer.
     pub steps: Range<usize>,
     /// The right answer, or why the question is refused.
     pub solution: Result<Solution, String>,
+    /// Its two readings, if it's refused for having two.
+    pub rewrites: Vec<Rewrite>,
+}
+
+/// One way to say when a question is answered.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Rewrite {
+    pub moment: Moment,
+    /// The new words of the `Answer:` line.
+    pub words: String,
+    /// The answer that they give.
+    pub result: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +60,8 @@ pub(crate) struct Solution {
     pub measure: StoryMeasure,
     pub right: Choice,
     pub blank: Blank,
+    /// The key whose place on the ring is asked for.
+    pub ring_key: Option<Rc<str>>,
 }
 
 /// An answer, as a hand-in stores it and as people read it.
@@ -70,7 +95,9 @@ impl Review {
     fn align_shared_steps(&mut self) {
         for group in self.questions.chunk_by_mut(|one, next| one.steps.start == next.steps.start) {
             let end = group.iter().map(|it| it.steps.end).max().unwrap_or_default();
-            for question in group.iter_mut().filter(|it| !it.steps.is_empty()) {
+            let can_wait =
+                |it: &&mut StoryQuestion| !it.steps.is_empty() && it.moment != Moment::Here;
+            for question in group.iter_mut().filter(can_wait) {
                 question.steps.end = end;
             }
         }
@@ -80,6 +107,11 @@ impl Review {
     pub fn answer_at(&self, line: usize) -> Option<&str> {
         let question = self.questions.iter().find(|it| it.answer == line)?;
         Some(&question.solution.as_ref().ok()?.right.text)
+    }
+
+    /// Returns the two ways to mend the `Answer:` at index `line`, if it has two readings.
+    pub fn rewrites_at(&self, line: usize) -> &[Rewrite] {
+        self.questions.iter().find(|it| it.answer == line).map_or(&[], |it| &it.rewrites)
     }
 
     /// Returns what is wrong with the teacher's line at index `line`.
@@ -96,31 +128,73 @@ impl Solver<'_> {
     /// Answers every question in `lines`, and checks where each line stands.
     pub fn review(&self, lines: &[TeacherLine]) -> Review {
         let (mut review, steps) = (Review::default(), self.played.story.steps());
-        let mut stop = None;
+        let (mut asked, mut is_below_ask) = (Vec::new(), false);
         for (at, line) in lines.iter().enumerate() {
-            if line.is_stop() {
-                stop = Some(at);
-            }
             if let Some(cause) = fault_of(line, steps.get(line.after)) {
                 review.misplaced.push((at, cause));
             }
-            if line.label != LineLabel::Answer {
-                continue;
+            if line.is_stop() {
+                is_below_ask = line.label == LineLabel::Ask;
+                asked.extend(is_below_ask.then_some(AskedLines { ask: at, answer: None }));
+            } else if line.label == LineLabel::Answer {
+                match asked.last_mut().filter(|_| is_below_ask) {
+                    None => review.misplaced.push((at, words::ANSWER_WITHOUT_ASK.to_owned())),
+                    Some(AskedLines { answer: Some(_), .. }) => {
+                        review.misplaced.push((at, words::SECOND_ANSWER.to_owned()));
+                    }
+                    Some(open) => open.answer = Some(at),
+                }
             }
-            match stop.filter(|it| lines[*it].label == LineLabel::Ask) {
-                None => review.misplaced.push((at, words::ANSWER_WITHOUT_ASK.to_owned())),
-                Some(ask) if review.questions.last().is_some_and(|it| it.ask == ask) => {
-                    review.misplaced.push((at, words::SECOND_ANSWER.to_owned()));
-                }
-                Some(ask) => {
-                    let scope = Scope::below(lines[ask].after, &lines[ask + 1..], steps.len());
-                    let (steps, solution) = self.solve(&line.text, &scope);
-                    review.questions.push(StoryQuestion { ask, answer: at, steps, solution });
-                }
+        }
+        review.questions = self.read_all(lines, &asked);
+        review.align_shared_steps();
+        review
+    }
+
+    /// Answers the questions of `earlier` for this run, which is a variation of its story. Each keeps its moment.
+    pub fn review_again(&self, earlier: &Review, lines: &[TeacherLine]) -> Review {
+        self.reread(earlier, lines, &|it| it.rewrites.is_empty().then_some(it.moment))
+    }
+
+    /// Answers each question of `earlier` at the moment that `moment_of` gives it. Without one, it stays as it is.
+    fn reread(
+        &self,
+        earlier: &Review,
+        lines: &[TeacherLine],
+        moment_of: &dyn Fn(&StoryQuestion) -> Option<Moment>,
+    ) -> Review {
+        let mut review = earlier.clone();
+        for question in &mut review.questions {
+            if let Some(moment) = moment_of(question) {
+                let reader =
+                    Reader { solver: self, lines, ask: question.ask, answer: question.answer };
+                *question = reader.question(reader.read(moment), None);
             }
         }
         review.align_shared_steps();
         review
+    }
+
+    /// Returns `lines`, reworded as far as it takes for some questions to be read the usual way. `keeps` picks these by the
+    /// index of their `Answer:`.
+    pub fn with_usual_readings(
+        &self,
+        lines: &[TeacherLine],
+        keeps: &dyn Fn(usize) -> bool,
+    ) -> Vec<TeacherLine> {
+        let (mut reworded, mut review) = (lines.to_vec(), self.review(lines));
+        let usual = self.reread(&review, lines, &|it| keeps(it.answer).then_some(Moment::Usual));
+        // A question's reading depends on those below it.
+        for (at, wanted) in usual.questions.iter().enumerate().rev() {
+            let StoryQuestion { ask, answer, steps, solution, .. } = &review.questions[at];
+            let is_same = (steps, solution) == (&wanted.steps, &wanted.solution);
+            if !is_same && keeps(*answer) && wanted.solution.is_ok() {
+                let reader = Reader { solver: self, lines, ask: *ask, answer: *answer };
+                reworded[*answer].text = reader.usual_in_words();
+                review = self.review(&reworded);
+            }
+        }
+        reworded
     }
 }
 
@@ -138,51 +212,5 @@ fn fault_of(line: &TeacherLine, next: Option<&RecordedStep>) -> Option<String> {
         Some(words::unknown_view(&line.text))
     } else {
         None
-    }
-}
-
-/// How many seeds an answer must agree on, counting the story's own.
-const SEEDS: u64 = 20;
-
-impl Review {
-    /// Plays `story` with other seeds, and refuses each question whose answer changes, so that no mark depends on luck.
-    /// `lines` are those reviewed.
-    pub fn refuse_luck(&mut self, story: &Story, lines: &[TeacherLine]) {
-        let mut other = story.clone();
-        for offset in 1..SEEDS {
-            if self.questions.iter().all(|it| it.solution.is_err()) {
-                return;
-            }
-            other.setup.seed = story.setup.seed.wrapping_add(offset);
-            let again = Solver::of(&other.play(2 * EVENTS_MAX)).review(lines);
-            for (own, again) in self.questions.iter_mut().zip(again.questions) {
-                let Ok(solution) = &own.solution else { continue };
-                let found = again.solution.ok().map(|it| it.right);
-                if found.as_ref().is_none_or(|it| it.answer != solution.right.answer) {
-                    let advice = advice(story, &solution.measure);
-                    own.solution = Err(words::varies(
-                        &solution.right.text,
-                        found.as_ref().map(|it| &*it.text),
-                        advice,
-                    ));
-                }
-            }
-        }
-    }
-}
-
-fn advice(story: &Story, measure: &StoryMeasure) -> &'static str {
-    let mut requests = story.steps().iter().filter_map(|it| it.command.request());
-    let picks_nodes =
-        !story.setup.policy.clients_ask_replicas() && requests.any(|it| it.via.is_none());
-    let setup = &story.setup;
-    let has_random_ring = setup.positions.given_ring().is_none()
-        && setup.names.nodes.len() > setup.policy.quorum.n.into();
-    if *measure == StoryMeasure::Replicas || has_random_ring {
-        words::PLACE_THE_RING
-    } else if picks_nodes {
-        words::ADD_VIA
-    } else {
-        words::SETTLE_THE_RACE
     }
 }

@@ -27,7 +27,7 @@ pub(super) use received::hand_in_link;
 pub(crate) use state::{Grading, Paper, PaperQuestion, Sheet};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
-    crate::homework::{entry, gradebook::Refusal, problem::Given},
+    crate::homework::{entry, gradebook::Refusal, problem::KeyRow, statement::Given},
     crate::lesson::Answer,
     crate::question::Blank,
 };
@@ -177,7 +177,9 @@ impl Homework {
             });
         }
         Some(match page {
-            Page::Homework => HomeworkView::Set(self.drafts.form(assignment), listed),
+            Page::Homework => {
+                HomeworkView::Set(self.drafts.form(assignment, &self.library), listed)
+            }
             Page::Assignment | Page::Problem => HomeworkView::Checklist(self.checklist()),
             Page::Marks => HomeworkView::Marks(&self.marking, self.grading.as_ref()),
             Page::HandIn => {

@@ -355,6 +355,9 @@ pub(crate) enum TeachMsg {
     OpenNotes(NotesFile),
     /// Downloads the figures of the notes that the open lecture was made of.
     SaveFigures,
+    /// Opens our example of course notes.
+    OpenExample,
+    SaveExample,
     /// Adds the questions of those notes to the assignment.
     NotesToHomework,
     /// Opens the lecture on the stage for editing.

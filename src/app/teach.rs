@@ -97,6 +97,11 @@ impl Teacher<'_> {
             TeachMsg::AddLesson { name, title } => self.add_part(Source::Lesson(name), &title),
             TeachMsg::AddShown => self.add_shown(),
             TeachMsg::OpenNotes(file) => self.open_notes(file),
+            TeachMsg::OpenExample => self.open_notes(NotesFile::example()),
+            TeachMsg::SaveExample => {
+                let NotesFile { name, text } = NotesFile::example();
+                self.outbox.requests.push(Request::SaveFile { name, text });
+            }
             TeachMsg::SaveFigures => self.save_figures(),
             TeachMsg::SaveLesson(id) => {
                 let file = desk.drafts.iter().find(|it| it.id == id).map(StoredDraft::lesson_file);

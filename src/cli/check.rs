@@ -3,16 +3,36 @@
 use super::source::{Source, Why};
 use super::{CommandOutput, FAULT};
 use crate::export::FigureWidth;
+use crate::homework::problem::{KeyRow, StoryProblem};
+use crate::load::{self, Input};
 use crate::notes::Notes;
 use crate::scenario::{Problem, ProblemKind};
+use crate::text::page::problem;
 use crate::text::program;
 use serde::Serialize;
+
+#[derive(Clone, Copy)]
+pub(super) struct Options {
+    pub json: bool,
+    pub strict: bool,
+    /// Whether to print the key of each story with an `Answer:`.
+    pub answers: bool,
+    pub seed: Option<u64>,
+}
 
 /// The problems in one file.
 #[derive(Serialize)]
 struct FileReport {
     file: String,
     problems: Vec<FoundProblem>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    keys: Option<Vec<StoryKey>>,
+}
+
+#[derive(Serialize)]
+struct StoryKey {
+    title: String,
+    questions: Vec<KeyRow>,
 }
 
 #[derive(Serialize)]
@@ -28,13 +48,9 @@ struct FoundProblem {
     shown: String,
 }
 
-pub(super) fn check(
-    files: &[String],
-    json: bool,
-    strict: bool,
-    seed: Option<u64>,
-) -> CommandOutput {
-    let checked: Vec<FileReport> = files.iter().map(|file| check_one(file, seed)).collect();
+pub(super) fn check(files: &[String], options: Options) -> CommandOutput {
+    let Options { json, strict, .. } = options;
+    let checked: Vec<FileReport> = files.iter().map(|file| check_one(file, options)).collect();
     let found = || checked.iter().flat_map(|checked| &checked.problems);
     let code = if found().any(|found| found.is_error) {
         FAULT
@@ -45,7 +61,8 @@ pub(super) fn check(
         return CommandOutput { code, ..CommandOutput::default() }.with_json(&checked);
     }
     let (mut output, mut diagnostics) = (String::new(), String::new());
-    for FileReport { file, problems } in &checked {
+    for FileReport { file, problems, keys } in &checked {
+        output.extend(keys.iter().flatten().map(StoryKey::printed));
         if problems.is_empty() {
             output += &format!("{}\n", program::no_fault(file));
         }
@@ -54,7 +71,7 @@ pub(super) fn check(
     CommandOutput { output, diagnostics, code }
 }
 
-fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
+fn check_one(argument: &str, Options { answers, seed, .. }: Options) -> FileReport {
     let read = Source::read_text(argument).and_then(|source| {
         if source.is_notes() {
             return Ok((problems_of_notes(&source.text), source));
@@ -64,12 +81,15 @@ fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
     });
     match read {
         Ok((problems, source)) => {
+            let is_sound = problems.iter().all(|it| it.kind() != ProblemKind::Error);
+            let keys = if answers && is_sound { Some(keys_of(&source)) } else { None };
             let left_out = source.link.into_iter().flat_map(|read| read.link.left_out);
             let left_out =
                 left_out.map(|part| FoundProblem::whole(false, program::left_out(&part)));
             FileReport {
                 file: source.name,
                 problems: left_out.chain(problems.iter().map(FoundProblem::of)).collect(),
+                keys,
             }
         }
         Err(refusal) => {
@@ -77,8 +97,37 @@ fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
                 Why::Unread(sentence) => vec![FoundProblem::whole(true, sentence)],
                 Why::Faults(problems) => problems.iter().map(FoundProblem::of).collect(),
             };
-            FileReport { file: refusal.name, problems }
+            FileReport { file: refusal.name, problems, keys: None }
         }
+    }
+}
+
+/// Returns the key of each story with an `Answer:` in `source`, which has no errors.
+fn keys_of(source: &Source) -> Vec<StoryKey> {
+    let key = |title: &str, text: &str| {
+        let problem = StoryProblem::read(text).ok()?;
+        let title =
+            problem::title(if title.is_empty() { &problem.title } else { title }).to_owned();
+        Some(StoryKey { title, questions: problem.key_rows() })
+    };
+    if source.is_notes() {
+        let stories = Notes::read(&source.text).into_iter().flat_map(|it| it.stories);
+        return stories.filter_map(|it| key(&it.title, &it.text)).collect();
+    }
+    let text = match &source.input {
+        Input::Story(story) => Some(story.text.clone()),
+        Input::Scenario(Ok(scenario)) => load::story_in(scenario),
+        _ => None,
+    };
+    text.and_then(|it| key("", &it)).into_iter().collect()
+}
+
+impl StoryKey {
+    fn printed(&self) -> String {
+        let row = |(number, KeyRow { question, moment, answer }): (usize, &KeyRow)| {
+            format!("  {number}. {question}\n     {} {answer}\n", problem::answered(moment))
+        };
+        format!("{}\n{}", self.title, String::from_iter((1..).zip(&self.questions).map(row)))
     }
 }
 

@@ -10,6 +10,7 @@ use crate::homework::{Assignment, Library, inbox::Submission, marking::Marking};
 use crate::scenario::did_you_mean;
 use crate::text::page::gradebook;
 use crate::text::page::marks::program;
+use crate::text::page::problem::DOUBTS;
 use crate::text::program::{EXPORT_OUTPUT, output::left_alone, unwritten, warning};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
@@ -143,6 +144,7 @@ fn fill_gradebook(
 
 fn report(filled: &Filled, marking: &Marking, replaces: bool) -> String {
     let mut lines = vec![format!("{} {}", filled.summary(), marking.summary())];
+    lines.extend(doubts(marking));
     lines.extend(filled.warnings.iter().map(|line| line.replace(char::is_control, " ")));
     for (title, list) in [
         (if replaces { gradebook::REPLACED } else { gradebook::program::KEPT }, &filled.different),
@@ -154,6 +156,11 @@ fn report(filled: &Filled, marking: &Marking, replaces: bool) -> String {
         lines.extend(list.iter().map(|line| item(line)));
     }
     lines.join("\n")
+}
+
+fn doubts(marking: &Marking) -> impl Iterator<Item = String> {
+    let title = marking.doubts.first().map(|_| format!("{DOUBTS}:"));
+    title.into_iter().chain(marking.doubts.iter().map(|line| item(line)))
 }
 
 fn item(line: &str) -> String {
@@ -191,6 +198,7 @@ fn table(marking: &Marking, is_for_file: bool) -> Sheet {
     let summary = if marking.is_empty() { program::NO_FILES.to_owned() } else { marking.summary() };
     let has_marks = marking.rows.iter().any(|row| row.total().is_some());
     let mut lines = vec![summary];
+    lines.extend(doubts(marking));
     if is_for_file && !has_marks {
         let notes =
             marking.rows.iter().map(|it| gradebook::unmatched(&it.student, &it.file, &it.note()));

@@ -24,7 +24,7 @@ pub(super) struct Source {
     /// The name used in messages.
     pub name: String,
     pub text: String,
-    input: Input,
+    pub input: Input,
     /// The link that contained the text, if any.
     pub link: Option<ReadLink>,
     /// Whether the file begins with UTF-8's byte order mark, which `text` lacks.
@@ -160,9 +160,9 @@ impl Source {
         LoadError { name: self.name.clone(), why: Why::Faults(problems) }
     }
 
-    /// Lists the mistakes in a story's teacher's lines. If `tries_seeds`, an answer that depends on the seed is one.
-    pub fn teacher_faults(&self, tries_seeds: bool) -> Vec<Problem> {
-        self.story().map(|it| it.reading.faults(&it.review(tries_seeds))).unwrap_or_default()
+    /// Lists the mistakes in a story's teacher's lines. If `is_for_marks`, an unfair question is one.
+    pub fn teacher_faults(&self, is_for_marks: bool) -> Vec<Problem> {
+        self.story().map(|it| it.reading.faults(&it.review(is_for_marks))).unwrap_or_default()
     }
 
     fn lecture_of_notes(&self) -> Result<LecturePlan, LoadError> {

@@ -14,6 +14,7 @@ fn printed(file: &str) -> Result<CommandOutput, LoadError> {
     let source = Source::read(file)?;
     source.warn(&source.teacher_faults(false));
     let PlayedSource { name, is_lesson, scenario, played, .. } = source.play(PLAYED_BYTES_MAX)?;
+    let scenario = notation::migrated_scenario(scenario);
     let story = scenario.story_of(&played.history);
     let printed = notation::print(&scenario, &played.history, &story, Ending::AsPlayed);
     let expectations = played.checked.iter().filter(|it| it.expected.is_some()).count();

@@ -225,6 +225,11 @@ impl SetLesson {
         }
     }
 
+    /// Returns a story's text as it was stored, if that was in the first edition.
+    pub(crate) fn story_of_first_edition(&self) -> Option<&str> {
+        self.text.as_deref().filter(|_| self.edition.is_none_or(|it| it == Edition::First))
+    }
+
     /// Returns a story's text, in the current edition. A hand-in has none.
     pub(crate) fn story(&self) -> Option<String> {
         let edition = self.edition.unwrap_or_else(Edition::unnamed);

@@ -18,6 +18,7 @@ use crate::homework::revisions;
 use crate::limits::ASSIGNED_LESSONS_MAX;
 use crate::sim::names::{isolated, without_overrides};
 use crate::text::page::marks::{self as words, notes};
+use crate::text::page::problem::doubt_in;
 use pile::Pile;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -43,6 +44,8 @@ pub(crate) struct Marking {
     /// The title and answer key of each lesson, as far as they've been computed. An entry is `None` if the teacher's copy
     /// of that lesson is missing.
     keys: Vec<Option<(String, PartKey)>>,
+    /// The questions of an earlier edition that would now be refused or answered differently. They keep their keys.
+    pub doubts: Vec<String>,
     /// The marks of each file that has been marked so far.
     pub rows: Vec<MarkedRow>,
     /// The first file seen for each student and for each receipt, to detect duplicates.
@@ -140,6 +143,11 @@ impl Marking {
                 )
             });
             let title = isolated(lesson.own.as_deref().unwrap_or_default());
+            if let Some((problem, stored)) =
+                library.problem(lesson).zip(lesson.story_of_first_edition())
+            {
+                self.doubts.extend(problem.doubts(stored).iter().map(|it| doubt_in(&title, it)));
+            }
             let problem =
                 library.problem(lesson).map(|it| (title, PartKey::Problem(Rc::clone(it))));
             return self.keys.push(problem.or(key));

@@ -1,16 +1,15 @@
 //! A story with answers, as an exam question: a statement and its questions, without a stage.
 
 use super::assignment::digest;
+use super::statement::{Given, Notated, Statement};
 use crate::depiction::ReviewRow;
 use crate::lesson::Answer;
 use crate::link::{self, TeachingPage};
 use crate::load::{self, LoadedStory};
 use crate::notation::{self, Ending};
-use crate::question::{Blank, Solution, StoryMeasure};
-use crate::scenario::format::QuorumWord;
+use crate::question::{Blank, Moment, Review, Solution};
 use crate::scenario::{Edition, LineLabel, Problem, TeacherLine, json};
-use crate::sim::history::History;
-use crate::text::page::{self, problem as words};
+use crate::text::page::problem as words;
 use crate::text::question;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -22,15 +21,10 @@ pub(crate) struct StoryProblem {
     /// The story without its comments, caption and notes.
     pub text: String,
     pub questions: Vec<Posed>,
-    /// The settings, as in a story's first line.
-    settings: Vec<String>,
-    /// The setup's other lines, such as those of the ring.
-    other_setup: Vec<String>,
-    /// Each step as it was typed, without its result.
-    steps: Vec<String>,
+    /// The digest of the setup, the steps and the marked questions. Other words don't change it.
+    identity: String,
+    statement: Statement,
     lines: Vec<TeacherLine>,
-    /// Where each key is stored, if nothing else tells the student.
-    placements: Vec<String>,
 }
 
 /// A question that is marked.
@@ -41,30 +35,24 @@ pub(crate) struct Posed {
     /// The index of its `Ask:` among the teacher's lines.
     line: usize,
     steps: Range<usize>,
-    /// The words of its `Answer:` line.
-    measures: String,
 }
 
-/// A line of a problem's statement.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Given {
-    Step {
-        /// Counted from 1.
-        number: usize,
-        text: String,
-        /// Whether it's one of the question's own steps.
-        is_asked: bool,
-    },
-    Say(String),
+/// A question on paper, where all are seen at once.
+pub(crate) struct PrintedQuestion<'a> {
+    /// The lines of the statement that are new since the previous question.
+    pub given: Vec<Given>,
+    pub asks: &'a str,
+    /// Its number, counted from 1, and its solution. An open question has neither.
+    pub marked: Option<(usize, &'a Solution)>,
 }
 
-/// Where students read a problem.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Medium {
-    /// One question at a time, and an answer can't be changed afterward.
-    Screen,
-    /// All questions at once, so a later line must not answer an earlier question.
-    Paper,
+/// A line of a problem's key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub(crate) struct KeyRow {
+    pub question: String,
+    /// When it's answered, as in "after step 2 (Kill C)".
+    pub moment: String,
+    pub answer: String,
 }
 
 /// What a problem's link holds. A link of the first edition has only the story's text.
@@ -95,14 +83,14 @@ impl StoryProblem {
         Self::solve(&load::story(text), false)
     }
 
-    /// Takes a story that a teacher wants to set. It also refuses an answer that depends on the seed.
+    /// Takes a story that a teacher wants to set. It also refuses an unfair question.
     pub fn check(story: &LoadedStory) -> Result<Self, Vec<Problem>> {
         Self::solve(story, true)
     }
 
-    fn solve(story: &LoadedStory, tries_seeds: bool) -> Result<Self, Vec<Problem>> {
+    fn solve(story: &LoadedStory, is_for_marks: bool) -> Result<Self, Vec<Problem>> {
         story.check()?;
-        let (review, lines) = (story.review(tries_seeds), story.reading.scenario.lines());
+        let review = story.review(is_for_marks);
         let mut faults = story.reading.faults(&review);
         if faults.is_empty() && review.questions.is_empty() {
             faults.push(Problem::without_place(words::NO_ANSWERS));
@@ -110,136 +98,159 @@ impl StoryProblem {
         if !faults.is_empty() {
             return Err(faults);
         }
-        let posed = review.questions.into_iter().filter_map(|it| {
-            let (asks, measures) = (lines[it.ask].text.clone(), lines[it.answer].text.clone());
-            Some(Posed {
-                asks,
-                solution: it.solution.ok()?,
-                line: it.ask,
-                steps: it.steps,
-                measures,
-            })
-        });
-        Ok(Self::of(story, posed.collect()))
+        Ok(Self::of(story, &review))
     }
 
-    fn of(LoadedStory { text, reading, run }: &LoadedStory, questions: Vec<Posed>) -> Self {
-        let (run, played) = (&run.history, &run.played);
-        let mut other_setup = notation::setup_lines(&reading.scenario, run, played);
-        let mut settings = Vec::from_iter(other_setup.remove(0).split(", ").map(str::to_owned));
-        // A ring exercise has this rule anyway.
-        settings.retain(|it| it != "boundary = own");
-        // Students can't be expected to know a system's default.
-        let mode =
-            reading.story.setup.policy.effective_mode().map(|it| page::quorum_mode(it).to_owned());
-        settings.extend(mode.filter(|mode| !settings.contains(mode)));
-        let mut keys = Vec::from_iter(
-            reading.story.steps().iter().filter_map(|it| it.command.request()).map(|it| &*it.key),
-        );
-        keys.dedup();
-        let names_keys = keys.iter().any(|it| *it != reading.values.usual_key());
-        let asks_replicas =
-            questions.iter().any(|it| it.solution.measure == StoryMeasure::Replicas);
-        let has_own_ring =
-            reading.scenario.head().cluster.as_ref().is_some_and(|it| it.tokens.is_some());
+    fn of(story: &LoadedStory, review: &Review) -> Self {
+        let LoadedStory { text, reading, run } = story;
+        let (lines, notated) = (reading.scenario.lines(), Notated::of(story));
+        let posed = review.questions.iter().filter_map(|it| {
+            let (asks, solution) = (lines[it.ask].text.clone(), it.solution.clone().ok()?);
+            Some(Posed { asks, solution, line: it.ask, steps: it.steps.clone() })
+        });
+        let questions = review.questions.iter().map(|it| {
+            let (asks, measures) = (&lines[it.ask].text, Moment::split(&lines[it.answer].text).0);
+            format!("{} {} {asks} {measures}", it.steps.start, it.steps.end)
+        });
+        let given = notated.settings.iter().chain(&notated.other_setup).chain(&notated.steps);
         Self {
             title: reading.scenario.title().to_owned(),
             // Some remarks are comments without a #, and only printing drops those.
             text: notation::for_students(&if reading.remarks.0.is_empty() {
                 text.to_owned()
             } else {
-                notation::print(&reading.scenario, run, played, Ending::ForEditing).text
+                notation::print(&reading.scenario, &run.history, &run.played, Ending::ForEditing)
+                    .text
             }),
-            questions,
-            settings,
-            other_setup,
-            steps: reading
-                .story
-                .steps()
-                .iter()
-                .map(|it| notation::line_of(it, names_keys))
-                .collect(),
-            lines: reading.scenario.lines().to_vec(),
-            placements: if asks_replicas || has_own_ring {
-                Vec::new()
-            } else {
-                placements(run, &keys)
-            },
+            questions: posed.collect(),
+            identity: digest(&Vec::from_iter(given.cloned().chain(questions)).join("\n")),
+            statement: Statement::of(story, review, notated),
+            lines: lines.to_vec(),
         }
     }
 
-    /// Returns the digest of the setup, the steps and the questions. Other words don't change it.
     pub fn key(&self) -> String {
-        let questions = self
-            .questions
-            .iter()
-            .map(|it| format!("{} {} {} {}", it.steps.start, it.steps.end, it.asks, it.measures));
-        let given = self.settings.iter().chain(&self.other_setup).chain(&self.steps).cloned();
-        digest(&Vec::from_iter(given.chain(questions)).join("\n"))
+        self.identity.clone()
     }
 
-    /// Returns the setup's lines. They omit an R or W that the question at index `first`, or a later one, asks for.
-    pub fn setup(&self, first: usize) -> Vec<String> {
-        let is_asked = |word| {
-            self.questions[first..]
-                .iter()
-                .any(|it| it.solution.measure == StoryMeasure::Quorum(word))
+    pub fn key_rows(&self) -> Vec<KeyRow> {
+        let row = |it: &Posed| KeyRow {
+            question: it.asks.clone(),
+            moment: self.statement.moment(it.steps.end),
+            answer: it.solution.right.text.clone(),
         };
-        let is_shown = |setting: &&String| {
-            !(setting.starts_with("R = ") && is_asked(QuorumWord::SmallestR)
-                || setting.starts_with("W = ") && is_asked(QuorumWord::SmallestW))
-        };
-        let settings = Vec::from_iter(self.settings.iter().filter(is_shown).cloned()).join(", ");
-        [settings]
-            .into_iter()
-            .chain(self.other_setup.iter().chain(&self.placements).cloned())
-            .collect()
+        self.questions.iter().map(row).collect()
     }
 
-    /// Returns the statement for the question at index `at`, up to its last step. On paper, it has only what is new since the
-    /// previous question.
-    pub fn given(&self, at: usize, medium: Medium) -> Vec<Given> {
-        let question = &self.questions[at];
-        let earlier = self.questions[..at].iter().map(|it| it.steps.end).max().unwrap_or(0);
-        let first = if medium == Medium::Paper { earlier } else { 0 };
-        let says = match medium {
-            Medium::Screen => &self.lines[..question.line],
-            Medium::Paper if at == 0 => {
-                self.lines.split(|it| it.label == LineLabel::Ask).next().unwrap_or_default()
-            }
-            Medium::Paper => &[],
+    /// Names each question that would be refused or answered differently if it were typed today. `stored` is the text of the
+    /// first edition that this problem was read from.
+    pub fn doubts(&self, stored: &str) -> Vec<String> {
+        let today = load::story(&notation::with_same_run(stored)).review(true);
+        let doubt = |(number, (own, today)): (usize, (&Posed, Result<Solution, String>))| {
+            let now = match today {
+                Ok(it) if it.right.answer == own.solution.right.answer => return None,
+                Ok(it) => words::now_answered(&it.right.text),
+                Err(cause) => words::now_refused(&cause),
+            };
+            Some(words::doubt(number, &own.asks, &own.solution.right.text, &now))
         };
-        let mut says = says.iter().filter(|it| it.label == LineLabel::Say).peekable();
-        let mut all = Vec::new();
-        for step in first..question.steps.end {
-            while let Some(line) = says.next_if(|it| it.after <= step) {
-                all.push(Given::Say(line.text.clone()));
+        let both = self.questions.iter().zip(today.questions.into_iter().map(|it| it.solution));
+        (1..).zip(both).filter_map(doubt).collect()
+    }
+
+    /// Returns the setup's lines on a screen that shows the question at index `at`, or else the results.
+    pub fn setup_on_screen(&self, at: Option<usize>) -> Vec<String> {
+        let coming = self.solutions(at.unwrap_or(self.questions.len()));
+        self.statement.setup(&coming, &coming[..coming.len().min(1)])
+    }
+
+    pub fn setup_on_paper(&self) -> Vec<String> {
+        let all = self.solutions(0);
+        self.statement.setup(&all, &all)
+    }
+
+    fn solutions(&self, first: usize) -> Vec<&Solution> {
+        self.questions[first..].iter().map(|it| &it.solution).collect()
+    }
+
+    /// Returns the statement on a screen that shows the question at index `at`, or else the results.
+    pub fn given_on_screen(&self, at: Option<usize>) -> Vec<Given> {
+        let question = &self.questions[at.unwrap_or(self.questions.len() - 1)];
+        let lines = self.lines.iter().enumerate();
+        let spoken = lines.filter_map(|(index, line)| match line.label {
+            LineLabel::Say if index < question.line => {
+                Some((line.after, Given::Say(line.text.clone())))
             }
-            all.push(Given::Step {
-                number: step + 1,
-                text: self.steps[step].clone(),
-                is_asked: question.steps.contains(&step),
-            });
+            _ if self.is_open(index) && (at.is_none() || index < question.line) => {
+                Some((line.after, Given::OpenQuestion(line.text.clone())))
+            }
+            _ => None,
+        });
+        let end = if at.is_none() { self.end_of_questions() } else { question.steps.end };
+        self.given(0..end, &question.steps, spoken.collect())
+    }
+
+    /// Lists all questions for paper. A `Say:` below the first is left out, because it might answer that.
+    pub fn on_paper(&self) -> Vec<PrintedQuestion<'_>> {
+        let opening = self.lines.iter().take_while(|it| it.label != LineLabel::Ask);
+        let opening = opening.filter(|it| it.label == LineLabel::Say);
+        let mut spoken = Vec::from_iter(opening.map(|it| (it.after, Given::Say(it.text.clone()))));
+        let (mut all, mut printed) = (Vec::new(), 0);
+        for (index, line) in self.lines.iter().enumerate().filter(|it| it.1.label == LineLabel::Ask)
+        {
+            let marked = (1..).zip(&self.questions).find(|it| it.1.line == index);
+            let steps = marked.map_or_else(|| self.steps_of_open(index), |it| it.1.steps.clone());
+            let mut given = self.given(printed..steps.end, &steps, std::mem::take(&mut spoken));
+            if marked.is_some() && steps.end < printed {
+                given.push(Given::Say(words::go_back(&self.statement.moment(steps.end))));
+            }
+            printed = printed.max(steps.end);
+            let marked = marked.map(|(number, it)| (number, &it.solution));
+            all.push(PrintedQuestion { given, asks: &line.text, marked });
         }
-        all.extend(says.map(|it| Given::Say(it.text.clone())));
         all
     }
-}
 
-/// Says which nodes store each of `keys`, unless every node does.
-fn placements(run: &History, keys: &[&str]) -> Vec<String> {
-    let (world, mut all) = (run.beginning(), Vec::new());
-    let cluster = world.cluster();
-    for key in keys {
-        let replicas =
-            cluster.view.ring.primaries(world.names().key_or_unused(key), cluster.policy.quorum.n);
-        let names = Vec::from_iter(replicas.iter().map(|it| world.names().node(*it).to_string()));
-        let sentence = words::placement(key, &question::nodes(&names));
-        if replicas.len() < cluster.view.members.len() && !all.contains(&sentence) {
-            all.push(sentence);
-        }
+    fn is_open(&self, line: usize) -> bool {
+        self.lines[line].label == LineLabel::Ask && self.questions.iter().all(|it| it.line != line)
     }
-    all
+
+    /// Returns the steps that go above the open question at index `line`. Only the last question has any of its own,
+    /// because they may belong to the next.
+    fn steps_of_open(&self, line: usize) -> Range<usize> {
+        let (later, count) = (&self.lines[line + 1..], self.statement.step_count());
+        let start = self.lines[line].after.min(count);
+        if later.iter().any(|it| it.label == LineLabel::Ask) {
+            return start..start;
+        }
+        start..later.iter().find(|it| it.is_stop()).map_or(count, |it| it.after.min(count))
+    }
+
+    /// Returns how many steps the questions are about.
+    fn end_of_questions(&self) -> usize {
+        let open = (0..self.lines.len())
+            .filter(|it| self.is_open(*it))
+            .map(|it| self.steps_of_open(it).end);
+        open.chain(self.questions.iter().map(|it| it.steps.end)).max().unwrap_or(0)
+    }
+
+    /// Returns the lines of `steps`, of which a question is about `asked`. Each of `spoken` has its place among them.
+    fn given(
+        &self,
+        steps: Range<usize>,
+        asked: &Range<usize>,
+        spoken: Vec<(usize, Given)>,
+    ) -> Vec<Given> {
+        let (mut all, mut spoken) = (Vec::new(), spoken.into_iter().peekable());
+        for step in steps {
+            while let Some((_, line)) = spoken.next_if(|it| it.0 <= step) {
+                all.push(line);
+            }
+            all.extend(self.statement.step(step, asked));
+        }
+        all.extend(spoken.map(|it| it.1));
+        all
+    }
 }
 
 impl Posed {

@@ -51,11 +51,12 @@ impl LoadedStory {
         all
     }
 
-    /// Answers the questions. If `tries_seeds`, it refuses an answer that depends on the seed, which takes more plays.
-    pub fn review(&self, tries_seeds: bool) -> Review {
-        let mut review = self.reading.review(&Solver::of(&self.run));
-        if tries_seeds {
-            review.refuse_luck(&self.reading.story, self.reading.scenario.lines());
+    /// Answers the questions. If `is_for_marks`, it also refuses the unfair ones, which takes more plays.
+    pub fn review(&self, is_for_marks: bool) -> Review {
+        let solver = Solver::of(&self.run);
+        let mut review = self.reading.review(&solver);
+        if is_for_marks {
+            review.refuse_unfair(&solver, self.reading.scenario.lines());
         }
         review
     }
@@ -91,6 +92,7 @@ impl LoadedStory {
 
 /// Returns a saved run as a story's text, or `None` if a story can't say all that it does.
 pub(crate) fn story_in(scenario: &Scenario) -> Option<String> {
+    let scenario = &notation::migrated_scenario(scenario.clone());
     let run = scenario::play_within(scenario, RUN_BYTES_MAX).history;
     let played = scenario.story_of(&run);
     let printed = match TypedText::stored_in(scenario, &run, &played) {

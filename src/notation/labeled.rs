@@ -1,6 +1,6 @@
 //! Reads the teacher's lines, such as `Ask:` and `Caption:`. They can stand anywhere, and play nothing.
 
-use super::tokens::{Label, Statement, split_comment};
+use super::tokens::{Label, Statement, labeled_line, split_comment};
 use super::{Reading, Remarks, spoken};
 use crate::depiction::StageView;
 use crate::limits::TEACHER_LINES_MAX;
@@ -98,4 +98,17 @@ fn view_named(text: &str) -> Result<StageView, String> {
     let names = Vec::from_iter(StageView::ALL.iter().map(|it| it.name()));
     let view = StageView::ALL.iter().find(|it| it.name() == name);
     view.copied().ok_or_else(|| words::unknown_view(&name, &names, &did_you_mean(&name, &names)))
+}
+
+/// Returns `text` with other `words` in the `Answer:` on the line `number`, counted from 1. Its comment stays.
+pub(crate) fn with_words(text: &str, number: usize, words: &str) -> String {
+    let reworded = |(at, line): (usize, &str)| {
+        let (own, comment) = split_comment(line);
+        let old = labeled_line(own).filter(|_| at == number);
+        match old.and_then(|it| own.rfind(&it.1)) {
+            Some(start) => format!("{}{words}{comment}", &own[..start]),
+            None => line.to_owned(),
+        }
+    };
+    Vec::from_iter((1..).zip(text.split('\n')).map(reworded)).join("\n")
 }

@@ -5,19 +5,49 @@
 use super::labeled::LabeledLines;
 use super::setup::Preamble;
 use super::tokens::{Label, labeled_line};
-use super::{Remarks, read, spoken, statements};
-use crate::scenario::{Edition, TeacherLine};
+use super::{Remarks, read, spoken, statements, with_words};
+use crate::limits::RUN_BYTES_MAX;
+use crate::question::Solver;
+use crate::scenario::{self, Edition, Scenario, TeacherLine};
+use crate::sim::story::PlayedRun;
 
 /// Returns `text`, which was stored in `edition`, in the current edition. Lines that mean the same in both stay as they are.
 pub(crate) fn migrated(text: &str, edition: Edition) -> String {
     match edition {
-        Edition::First => {
-            let text = text.replace("\r\n", "\n");
-            let lines = Vec::from_iter(text.split(['\n', '\r']).map(with_quoted_words));
-            with_fixed_quorums(lines).join("\n")
-        }
+        Edition::First => with_stated_moments(with_same_run(text)),
         Edition::Second => text.to_owned(),
     }
+}
+
+/// Rewords a text of the first edition so that it gives the same run. Its questions get today's readings.
+pub(crate) fn with_same_run(text: &str) -> String {
+    let text = text.replace("\r\n", "\n");
+    let lines = Vec::from_iter(text.split(['\n', '\r']).map(with_quoted_words));
+    with_fixed_quorums(lines).join("\n")
+}
+
+/// Returns `scenario` with its teacher's lines in the current edition.
+pub(crate) fn migrated_scenario(mut scenario: Scenario) -> Scenario {
+    if scenario.has_earlier_answers() {
+        let history = scenario::play_within(&scenario, RUN_BYTES_MAX).history;
+        let played = scenario.story_of(&history);
+        let run = PlayedRun::recorded(history, played);
+        scenario.set_lines(Solver::of(&run).with_usual_readings(scenario.lines(), &|_| true));
+    }
+    scenario
+}
+
+/// Says when a question is answered, where that is no longer plain. In the first edition, each had the usual reading,
+/// wherever its `Answer:` stood.
+fn with_stated_moments(text: String) -> String {
+    let mut reading = read(&text);
+    if !reading.scenario.lines().iter().any(TeacherLine::is_answer) {
+        return text;
+    }
+    let run = reading.play();
+    let stated = Solver::of(&run).with_usual_readings(reading.scenario.lines(), &|_| true);
+    let changes = reading.teacher_lines.iter().zip(&stated).filter(|(old, new)| old.1 != **new);
+    changes.fold(text, |text, ((number, _), new)| with_words(&text, *number, &new.text))
 }
 
 /// Quotes the words of a `Say:` or `Ask:` that seem to go on with a private part. In the first edition, they ran to the line's

@@ -6,11 +6,13 @@ use super::figures::{Illustration, Stems, slug};
 use super::stamps::MarkdownStamp;
 use super::{NotedStory, Notes};
 use crate::export::Picture;
-use crate::homework::problem::{Given, Medium, StoryProblem};
+use crate::homework::problem::{PrintedQuestion, StoryProblem};
+use crate::homework::statement::Given;
 use crate::link;
 use crate::scenario::format::File;
-use crate::scenario::{self, Problem, json};
+use crate::scenario::{self, LineLabel, Problem, json};
 use crate::text::notes as words;
+use crate::text::page::problem::OPEN_QUESTION;
 use crate::time::SimTime;
 use markdown::{LINE_BREAK, address, alternative_text, escaped, first_line_end, splice};
 use std::collections::BTreeSet;
@@ -98,6 +100,12 @@ impl Edition<'_> {
         }
         let (paragraph, picture) = self.figure(story, &stem).map_err(|it| vec![it])?;
         all.push(paragraph);
+        if !story.has_answers {
+            let lines =
+                scenario::fields_of(&story.file).and_then(|it| it.lines).unwrap_or_default();
+            let asks = lines.iter().filter(|it| it.label == LineLabel::Ask);
+            all.extend(asks.map(|it| open_question(&it.text)));
+        }
         published.figures.push(Figure { stem, picture, is_solution: story.has_answers });
         Ok(all)
     }
@@ -127,25 +135,28 @@ impl Edition<'_> {
         if !title.is_empty() {
             all.push(format!("**{title}**"));
         }
-        let setup = Vec::from_iter(problem.setup(0).iter().map(|it| escaped(it)));
+        let setup = Vec::from_iter(problem.setup_on_paper().iter().map(|it| escaped(it)));
         all.push(format!("{} {}", words::SETUP, setup.join(LINE_BREAK)));
-        for (at, question) in problem.questions.iter().enumerate() {
+        for PrintedQuestion { given, asks, marked } in problem.on_paper() {
             let is_step = |it: &Given| matches!(it, Given::Step { .. });
-            let given = problem.given(at, Medium::Paper);
             for lines in given.chunk_by(|one, next| is_step(one) && is_step(next)) {
                 all.push(Vec::from_iter(lines.iter().map(line_of)).join(LINE_BREAK));
             }
-            all.push(format!("**{}** {}", words::question(at + 1), escaped(&question.asks)));
+            let Some((number, solution)) = marked else {
+                all.push(open_question(asks));
+                continue;
+            };
+            all.push(format!("**{}** {}", words::question(number), escaped(asks)));
             if self.has_answers {
-                all.push(format!(
-                    "**{}** {}",
-                    words::ANSWER,
-                    escaped(&question.solution.right.text)
-                ));
+                all.push(format!("**{}** {}", words::ANSWER, escaped(&solution.right.text)));
             }
         }
         all
     }
+}
+
+fn open_question(asks: &str) -> String {
+    format!("**{OPEN_QUESTION}** {}", escaped(asks))
 }
 
 fn line_of(given: &Given) -> String {
@@ -153,6 +164,7 @@ fn line_of(given: &Given) -> String {
         // Python-Markdown and kramdown would number every list from 1.
         Given::Step { number, text, .. } => escaped(&format!("{number}. {text}")),
         Given::Say(text) => escaped(text),
+        Given::OpenQuestion(asks) => open_question(asks),
     }
 }
 

@@ -78,6 +78,11 @@ pub(super) fn of_success(is_acknowledged: bool, kind: OpKind) -> (Choice, Blank)
     (choice(is_acknowledged), Blank::Choice(vec![choice(true), choice(false)]))
 }
 
+pub(super) fn of_overlap(overlaps: bool) -> (Choice, Blank) {
+    let choice = |is: bool| Choice { answer: Answer::Is(is), text: words::overlap(is).to_owned() };
+    (choice(overlaps), Blank::Choice(vec![choice(true), choice(false)]))
+}
+
 pub(super) fn of_order(right: Relation, one: &str, other: &str) -> (Choice, Blank) {
     let choice = |it: Relation| Choice {
         answer: Answer::Relation(it.into()),

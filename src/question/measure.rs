@@ -1,5 +1,6 @@
 //! Reads what an `Answer:` line says to measure.
 
+use super::Moment;
 use crate::scenario::format::QuorumWord;
 use crate::sim::command::{ClientOp, Invocation};
 
@@ -13,6 +14,10 @@ pub(crate) enum StoryMeasure {
     /// Whether a request is acknowledged.
     Success(Subject),
     Replicas,
+    /// The nodes that a join or a leave makes replicas of a key.
+    Gainers,
+    /// The nodes that it relieves of the key.
+    Losers,
     /// The replicas that answer a request.
     Answerers(Subject),
     Holders(Subject),
@@ -22,13 +27,17 @@ pub(crate) enum StoryMeasure {
     Order(Subject, Subject),
     Siblings,
     Quorum(QuorumWord),
+    /// Whether every read quorum shares a replica with every write quorum.
+    Overlap,
 }
 
-/// A request, named by its client or by the value that it writes.
+/// A step that a question names. A request goes by its client, or by the value that it writes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Subject {
     Request(String, RequestKind),
     Value(String),
+    /// The nearest join, leave or replacement.
+    NewMembers,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
@@ -58,7 +67,7 @@ impl RequestKind {
 type Build = fn(&[&str]) -> StoryMeasure;
 
 /// The wordings, in lower case. Each `*` stands for a name, and the first wording that fits counts.
-const FORMS: [(&str, Build); 21] = [
+const FORMS: [(&str, Build); 23] = [
     ("what * reads", |it| StoryMeasure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
     ("what * gets", |it| StoryMeasure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
     ("what * holds", |it| StoryMeasure::Held(unquoted(it[0]))),
@@ -74,6 +83,8 @@ const FORMS: [(&str, Build); 21] = [
     ("how * and * compare", |it| StoryMeasure::Order(Subject::read(it[0]), Subject::read(it[1]))),
     ("number of siblings", |_| StoryMeasure::Siblings),
     ("how many siblings", |_| StoryMeasure::Siblings),
+    ("whether the quorums overlap", |_| StoryMeasure::Overlap),
+    ("whether quorums overlap", |_| StoryMeasure::Overlap),
     ("smallest r", |_| StoryMeasure::Quorum(QuorumWord::SmallestR)),
     ("smallest w", |_| StoryMeasure::Quorum(QuorumWord::SmallestW)),
     ("how many may be down for puts", |_| StoryMeasure::Quorum(QuorumWord::SpareForPuts)),
@@ -89,8 +100,14 @@ impl StoryMeasure {
         let text = Vec::from_iter(text.split_whitespace()).join(" ");
         let text = text.trim_end_matches(['.', '?']);
         let text = fit("the *", text).map_or(text, |it| it[0]);
-        if let Some(names) = fit("replicas of *", text) {
-            return Some((Self::Replicas, Some(unquoted(names[0]))));
+        for (form, measure) in [
+            ("replicas of *", Self::Replicas),
+            ("who gains *", Self::Gainers),
+            ("who loses *", Self::Losers),
+        ] {
+            if let Some(names) = fit(form, text) {
+                return Some((measure, Some(unquoted(names[0]))));
+            }
         }
         let with_key = text.rsplit_once(" for ").filter(|it| it.1.matches('"').count() % 2 == 0);
         FORMS.iter().find_map(|(form, build)| {
@@ -105,10 +122,41 @@ impl StoryMeasure {
 
     /// Returns true if an `Answer:` line with these words has one of the known forms.
     pub(crate) fn is_known(text: &str) -> bool {
-        Self::read(text).is_some()
+        Self::read(Moment::split(text).0).is_some()
     }
 
-    /// Lists the requests that the measure names.
+    /// Returns true if the measure asks where a key is on the ring.
+    pub(crate) fn is_about_ring(&self) -> bool {
+        matches!(self, Self::Replicas | Self::Gainers | Self::Losers)
+    }
+
+    /// Returns true if the measure asks which values nodes hold, or a client finds.
+    pub(crate) fn is_about_values(&self) -> bool {
+        matches!(
+            self,
+            Self::Read(_) | Self::Held(_) | Self::Holders(_) | Self::Hints(_) | Self::Siblings
+        )
+    }
+
+    /// Returns true if the measure may depend on the R or W that `smallest` asks for.
+    pub(crate) fn may_need(&self, smallest: QuorumWord) -> bool {
+        match self {
+            Self::Quorum(QuorumWord::SmallestW | QuorumWord::SpareForGets) => {
+                smallest == QuorumWord::SmallestR
+            }
+            Self::Quorum(QuorumWord::SmallestR | QuorumWord::SpareForPuts) => {
+                smallest == QuorumWord::SmallestW
+            }
+            other => !other.is_about_ring(),
+        }
+    }
+
+    /// Returns true if the ring and the settings decide the measure, whatever the requests do.
+    pub(crate) fn follows_from_setup(&self) -> bool {
+        self.is_about_ring() || matches!(self, Self::Quorum(_) | Self::Overlap)
+    }
+
+    /// Lists the steps that the measure names.
     pub(super) fn subjects(&self) -> Vec<&Subject> {
         match self {
             Self::Read(it)
@@ -117,9 +165,13 @@ impl StoryMeasure {
             | Self::Holders(it)
             | Self::Clock(it) => vec![it],
             Self::Order(one, other) => vec![one, other],
-            Self::Held(_) | Self::Replicas | Self::Hints(_) | Self::Siblings | Self::Quorum(_) => {
-                Vec::new()
-            }
+            Self::Gainers | Self::Losers => vec![&Subject::NewMembers],
+            Self::Held(_)
+            | Self::Replicas
+            | Self::Hints(_)
+            | Self::Siblings
+            | Self::Quorum(_)
+            | Self::Overlap => Vec::new(),
         }
     }
 }
@@ -138,6 +190,7 @@ impl Subject {
         match self {
             Self::Request(client, kind) => crate::text::question::request(client, kind.into()),
             Self::Value(value) => value.clone(),
+            Self::NewMembers => crate::text::question::NEW_MEMBERS.to_owned(),
         }
     }
 }

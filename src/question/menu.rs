@@ -60,7 +60,11 @@ impl Solver<'_> {
         if let [one, other, ..] = &writes[..] {
             all.push(suggestion(Asked::Order(one, other)));
         }
-        all.extend(self.usual_key(scope).ok().map(|key| suggestion(Asked::Replicas(key))));
+        if let Ok(key) = self.usual_key(scope) {
+            all.extend(
+                [Asked::Replicas(key), Asked::Gainers(key), Asked::Losers(key)].map(suggestion),
+            );
+        }
         for node in world.cluster().view.members.iter().take(NODES_OFFERED) {
             let name = world.names().node(*node);
             all.push(suggestion(Asked::Held(name)));
@@ -71,6 +75,7 @@ impl Solver<'_> {
         all.extend(
             [
                 Asked::Siblings,
+                Asked::Overlap,
                 Asked::Smallest("R"),
                 Asked::Smallest("W"),
                 Asked::Spare("puts"),

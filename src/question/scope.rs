@@ -1,7 +1,7 @@
 //! Finds the request, the node and the key that an `Answer:` line names.
 
 use super::Solver;
-use super::measure::{RequestKind, Subject};
+use super::measure::{RequestKind, StoryMeasure, Subject};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::value::Value;
 use crate::scenario::{LineLabel, TeacherLine};
@@ -21,6 +21,8 @@ pub(super) struct Scope {
     pub own: Range<usize>,
     /// The steps that it may name. Consecutive questions share those below the last of them.
     pub shared: Range<usize>,
+    /// Whether the teacher chose the end of its steps, so that it waits for all of them.
+    pub has_fixed_end: bool,
 }
 
 impl Scope {
@@ -30,7 +32,12 @@ impl Scope {
         let mut stops = later.iter().filter(|it| it.is_stop());
         let own = end(stops.clone().next());
         let shared = end(stops.find(|it| it.after > start || it.label != LineLabel::Ask));
-        Self { own: start.min(steps)..own, shared: start.min(steps)..shared }
+        Self { own: start.min(steps)..own, ..Self::of(start.min(steps)..shared) }
+    }
+
+    /// Returns the scope of a question that has all of `steps` to itself.
+    pub fn of(steps: Range<usize>) -> Self {
+        Self { own: steps.clone(), shared: steps, has_fixed_end: false }
     }
 
     /// Lists the steps in the order in which a name is looked for: down from the question, and then up from it.
@@ -111,6 +118,13 @@ impl Solver<'_> {
         nearest.or(self.keys().first().copied()).ok_or_else(|| words::NO_KEYS.to_owned())
     }
 
+    /// Lists the steps that an `Answer:` line with the words `text` names.
+    pub(super) fn named_steps(&self, text: &str, scope: &Scope) -> Vec<usize> {
+        let Some((measure, key)) = StoryMeasure::read(text) else { return Vec::new() };
+        let key = key.and_then(|it| self.find_key(&it).ok());
+        measure.subjects().iter().filter_map(|it| self.find_step(it, key, scope).ok()).collect()
+    }
+
     /// Returns the index of the step that `subject` names.
     pub(super) fn find_step(
         &self,
@@ -137,6 +151,10 @@ impl Solver<'_> {
                     .find(fits)
                     .ok_or_else(|| words::no_request(&subject.name()))
             }
+            Subject::NewMembers => scope
+                .search_order()
+                .find(|at| steps[*at].command.changes_members())
+                .ok_or_else(|| words::NO_JOIN.to_owned()),
             Subject::Value(typed) => {
                 let writes_it =
                     |at: &usize| self.written(*at).is_some_and(|it| is_value(it, typed));

@@ -6,12 +6,12 @@ use super::scope::{Scope, find_node};
 use super::{Blank, Choice, Solution};
 use crate::check::judge;
 use crate::dynamo::clock::Relation;
-use crate::dynamo::ids::{Key, NodeId};
-use crate::dynamo::policy::Versioning;
-use crate::dynamo::version::Version;
+use crate::dynamo::ids::{Key, KeyId, NodeId};
+use crate::dynamo::policy::{Policy, Versioning};
+use crate::dynamo::version::{Record, Version};
 use crate::lesson::Answer;
 use crate::scenario::format::{Clock, QuorumWord};
-use crate::sim::command::Area;
+use crate::sim::command::{Area, Command};
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::story::{PlayedRun, PlayedStory};
@@ -31,9 +31,9 @@ pub(crate) struct Solver<'a> {
 }
 
 /// The moment at which one question is measured.
-struct Measurement<'a> {
-    solver: &'a Solver<'a>,
-    world: Rc<World>,
+pub(super) struct Measurement<'a> {
+    pub solver: &'a Solver<'a>,
+    pub world: Rc<World>,
     /// How many steps have played.
     steps: usize,
     /// The key that the line picks.
@@ -73,20 +73,27 @@ impl<'a> Solver<'a> {
                 steps.end = scope.shared.end;
             }
         }
-        let measure_after = |steps: usize| {
-            Measurement { solver: self, world: self.world_after(steps), steps, picked, scope }
-                .measure(&measure)
-        };
-        let (right, mut blank) = measure_after(steps.end)?;
+        let last = self.measurement(steps.end, picked, scope);
+        let (right, mut blank) = last.measure(&measure)?;
+        let ring_key = last.key_name().ok().filter(|_| measure.is_about_ring()).cloned();
         for end in self.earlier_ends(&measure, picked, scope, steps) {
-            if let Ok((early, early_blank)) = measure_after(end)
+            if let Ok((early, early_blank)) = self.measurement(end, picked, scope).measure(&measure)
                 && early == right
             {
                 (steps.end, blank) = (end, early_blank);
                 break;
             }
         }
-        Ok(Solution { measure, right, blank })
+        Ok(Solution { measure, right, blank, ring_key })
+    }
+
+    pub(super) fn measurement(
+        &'a self,
+        steps: usize,
+        picked: Option<&'a Rc<str>>,
+        scope: &'a Scope,
+    ) -> Measurement<'a> {
+        Measurement { solver: self, world: self.world_after(steps), steps, picked, scope }
     }
 
     /// Lists the places before the end of `steps` at which `measure` may be settled already. The steps below such a place
@@ -100,13 +107,16 @@ impl<'a> Solver<'a> {
     ) -> Vec<usize> {
         let all = self.played.story.steps();
         let last_needed = match measure {
+            _ if scope.has_fixed_end => return Vec::new(),
             StoryMeasure::Read(_)
             | StoryMeasure::Success(_)
             | StoryMeasure::Clock(_)
-            | StoryMeasure::Order(..) => {
+            | StoryMeasure::Order(..)
+            | StoryMeasure::Gainers
+            | StoryMeasure::Losers => {
                 measure.subjects().iter().filter_map(|it| self.find_step(it, key, scope).ok()).max()
             }
-            StoryMeasure::Replicas | StoryMeasure::Quorum(_) => steps
+            StoryMeasure::Replicas | StoryMeasure::Quorum(_) | StoryMeasure::Overlap => steps
                 .clone()
                 .rfind(|at| matches!(all[*at].command.area(), Area::Members | Area::Rules)),
             // Any later step can change what nodes hold, or deliver a late answer.
@@ -121,7 +131,7 @@ impl<'a> Solver<'a> {
     }
 
     /// Returns the world just before the step that follows the first `steps`.
-    pub(super) fn world_after(&self, steps: usize) -> Rc<World> {
+    pub(crate) fn world_after(&self, steps: usize) -> Rc<World> {
         match self.played.steps[steps..].iter().filter_map(|it| it.command).min() {
             Some(next) => self.run.world_at(self.run.commands()[next].after),
             None => Rc::clone(self.run.edge_world()),
@@ -145,19 +155,21 @@ impl Measurement<'_> {
             }
             StoryMeasure::Held(node) => {
                 let (node, name) = (find_node(node, world)?, self.key_name()?);
-                let (store, key) =
-                    (world.hosts()[usize::from(node.0)].node.store(), self.key()?.id);
-                let copies = store.own().chain(store.hinted().map(|(_, key, copy)| (key, copy)));
-                let values = copies.filter(|it| it.0 == key).flat_map(|it| it.1.values()).collect();
+                let values = self.copies(node, self.key()?.id).flat_map(|it| it.values()).collect();
                 choices::of_values(Some(values), &self.writes_to(name), Reader::Node)
             }
             StoryMeasure::Success(request) => {
                 let request = self.finished(request)?;
                 choices::of_success(request.is_acknowledged(), request.kind)
             }
-            StoryMeasure::Replicas => {
-                let cluster = world.cluster();
-                self.nodes(cluster.view.ring.primaries(self.key()?, cluster.policy.quorum.n))
+            StoryMeasure::Replicas => self.nodes(self.replicas_in(world)?),
+            StoryMeasure::Gainers => {
+                let [before, after] = self.replicas_around_change()?;
+                self.nodes(after.into_iter().filter(|it| !before.contains(it)).collect())
+            }
+            StoryMeasure::Losers => {
+                let [before, after] = self.replicas_around_change()?;
+                self.nodes(before.into_iter().filter(|it| !after.contains(it)).collect())
             }
             StoryMeasure::Answerers(request) => self.nodes(self.answerers(self.finished(request)?)),
             StoryMeasure::Holders(write) => self.nodes(self.write(write)?.holders(world)),
@@ -171,14 +183,40 @@ impl Measurement<'_> {
                 choices::of_number(whole.map_or(0, |it| it.values().count() as u64))
             }
             StoryMeasure::Quorum(word) => choices::of_number(quorum_number(*word, world)?.into()),
+            StoryMeasure::Overlap => choices::of_overlap(quorums_overlap(world)?),
         })
+    }
+
+    /// Lists the copies of `key` that `node` stores, as a replica or as a stand-in.
+    pub(super) fn copies(&self, node: NodeId, key: KeyId) -> impl Iterator<Item = &Rc<Record>> {
+        let store = self.world.hosts()[usize::from(node.0)].node.store();
+        let copies = store.own().chain(store.hinted().map(|(_, key, copy)| (key, copy)));
+        copies.filter(move |it| it.0 == key).map(|it| it.1)
+    }
+
+    fn replicas_in(&self, world: &World) -> Result<Vec<NodeId>, String> {
+        let (cluster, key) = (world.cluster(), world.names().key_or_unused(self.key_name()?));
+        Ok(cluster.view.ring.primaries(key, cluster.policy.quorum.n))
+    }
+
+    /// Returns the key's replicas just before the nearest join or leave, and just after it.
+    fn replicas_around_change(&self) -> Result<[Vec<NodeId>; 2], String> {
+        let solver = self.solver;
+        let at = solver.find_step(&Subject::NewMembers, None, self.scope)?;
+        if solver.played.steps[at].command.is_none() {
+            return Err(words::skipped(words::NEW_MEMBERS));
+        }
+        Ok([
+            self.replicas_in(&solver.world_after(at))?,
+            self.replicas_in(&solver.world_after(at + 1))?,
+        ])
     }
 
     fn key_name(&self) -> Result<&Rc<str>, String> {
         self.picked.map_or_else(|| self.solver.usual_key(self.scope), Ok)
     }
 
-    fn key(&self) -> Result<Key, String> {
+    pub(super) fn key(&self) -> Result<Key, String> {
         Ok(self.world.names().key_or_unused(self.key_name()?))
     }
 
@@ -191,10 +229,13 @@ impl Measurement<'_> {
 
     fn request(&self, subject: &Subject) -> Result<&OpRecord, String> {
         let at = self.solver.find_step(subject, self.picked, self.scope)?;
+        if matches!(*self.solver.played.story.steps()[at].command, Command::Seed(_)) {
+            return Err(words::is_first_value(&subject.name()));
+        }
         self.solver.record(at).ok_or_else(|| words::skipped(&subject.name()))
     }
 
-    fn finished(&self, subject: &Subject) -> Result<&OpRecord, String> {
+    pub(super) fn finished(&self, subject: &Subject) -> Result<&OpRecord, String> {
         let request = self.request(subject)?;
         match request.completed_event {
             Some(event) if event < self.world.trace_length() => Ok(request),
@@ -202,7 +243,7 @@ impl Measurement<'_> {
         }
     }
 
-    fn write(&self, subject: &Subject) -> Result<&OpRecord, String> {
+    pub(super) fn write(&self, subject: &Subject) -> Result<&OpRecord, String> {
         let request = self.request(subject)?;
         if request.is_write() { Ok(request) } else { Err(words::no_write(&subject.name())) }
     }
@@ -251,7 +292,7 @@ impl Measurement<'_> {
     }
 
     /// Returns the version that a write made, if it has a vector clock.
-    fn version(&self, subject: &Subject) -> Result<&Version, String> {
+    pub(super) fn version(&self, subject: &Subject) -> Result<&Version, String> {
         let write = self.write(subject)?;
         let policy = &self.world.cluster().policy;
         if !policy.has_clocks() || policy.has_leaders() {
@@ -309,17 +350,34 @@ impl Measurement<'_> {
     }
 }
 
-/// Returns a number that follows from N, R and W, unless the rules make the textbook's sum wrong.
-fn quorum_number(word: QuorumWord, world: &World) -> Result<u8, String> {
+/// Returns the cluster's rules, unless they make the textbook's sums of N, R and W wrong.
+fn plain_counts(world: &World) -> Result<&Policy, String> {
     let policy = &world.cluster().policy;
-    let is_about_failures = !matches!(word, QuorumWord::SmallestR | QuorumWord::SmallestW);
     if policy.has_leaders() {
         Err(words::HAS_LEADER.to_owned())
     } else if policy.quorum.centers.ids().count() > 1 || policy.quorum.stored() == 0 {
         Err(words::NOT_PLAIN_COUNTS.to_owned())
-    } else if is_about_failures && policy.uses_stand_ins() {
+    } else {
+        Ok(policy)
+    }
+}
+
+fn quorum_number(word: QuorumWord, world: &World) -> Result<u8, String> {
+    let policy = plain_counts(world)?;
+    let is_about_failures = !matches!(word, QuorumWord::SmallestR | QuorumWord::SmallestW);
+    if is_about_failures && policy.uses_stand_ins() {
         Err(words::NEEDS_STRICT.to_owned())
     } else {
         Ok(word.of(policy.quorum))
+    }
+}
+
+fn quorums_overlap(world: &World) -> Result<bool, String> {
+    let policy = plain_counts(world)?;
+    let has_spare_nodes = world.cluster().view.members.len() > policy.quorum.n.into();
+    match policy.quorum.overlap() {
+        0 => Ok(false),
+        _ if has_spare_nodes && policy.uses_stand_ins() => Err(words::MAY_NOT_OVERLAP.to_owned()),
+        _ => Ok(true),
     }
 }

@@ -1,5 +1,6 @@
 //! Compiled scenarios, with names resolved and defaults filled in.
 
+use super::Edition;
 use super::compile::SoFar;
 use super::error::Problem;
 use super::expect::{Expected, OpIndex, Subject, Trial, Watched};
@@ -67,11 +68,18 @@ impl Scenario {
         self.head.lines.as_deref().unwrap_or_default()
     }
 
-    /// Replaces the teacher's lines. The last `View:` among them picks the run's view.
+    /// Returns true if the teacher's lines have an `Answer:` that was stored in an earlier edition.
+    pub(crate) fn has_earlier_answers(&self) -> bool {
+        self.head.edition != Some(Edition::CURRENT)
+            && self.lines().iter().any(TeacherLine::is_answer)
+    }
+
+    /// Replaces the teacher's lines with some of the current edition. The last `View:` among them picks the run's view.
     pub(crate) fn set_lines(&mut self, lines: Vec<TeacherLine>) {
         if let Some(view) = lines.iter().rev().find_map(TeacherLine::view) {
             self.head.view = Some(view);
         }
+        self.head.edition = lines.iter().any(TeacherLine::is_answer).then_some(Edition::CURRENT);
         self.head.lines = if lines.is_empty() { None } else { Some(lines) };
     }
 

@@ -61,6 +61,7 @@ pub use traffic::{Percent, Shop, Traffic};
 pub use update::{Increment, ItemUpdate};
 pub use value::{Clock, Value};
 
+use super::Edition;
 use crate::stage_view::StageView;
 use given::given;
 use schemars::JsonSchema;
@@ -108,6 +109,10 @@ pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<ScenarioStep>
     pub script: Option<S>,
     /// The teacher's lines of a story, in order.
     pub lines: Option<Vec<TeacherLine>>,
+    /// How the `answer` lines are read. With 2, they're read as in a story's text. Default: 1, which answers every question
+    /// after its steps.
+    #[schemars(with = "Option<u32>", range(min = 1, max = 2))]
+    pub(crate) edition: Option<Edition>,
     /// A guided lesson that starts where the script ends.
     pub lesson: Option<T>,
 }

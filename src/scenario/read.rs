@@ -89,6 +89,7 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
         clients,
         script: None,
         lines: head.lines,
+        edition: head.edition,
         lesson: None,
     };
     Parts { head, steps, unread, lesson }

@@ -273,6 +273,7 @@ pub(crate) fn blank_on_ring(
         view: None,
         script: None,
         lines: None,
+        edition: None,
         lesson: None,
     };
     Scenario::of_file(file)

@@ -26,6 +26,8 @@ pub const CHECK: &str =
 pub const FILES: &str =
     "Scenario files, stories, course notes, links to runs, or - for standard input";
 pub const CHECK_JSON: &str = "Print the problems as a JSON list, with one object per file";
+pub const CHECK_ANSWERS: &str =
+    "Also print the key: each question, the step after which it's answered, and its answer";
 pub const STRICT: &str = "Exit with code 1 if there are warnings but no errors";
 pub const SEED: &str = "Play lessons with this random seed instead of their own";
 pub const LINK: &str =

@@ -10,6 +10,21 @@ pub(crate) const NOT_FOUND: &str = "not found";
 pub(crate) const GET_FAILS: &str = "the get fails";
 pub(crate) const NO_NODE: &str = "no node";
 
+pub(crate) const NEW_MEMBERS: &str = "the join or leave";
+
+/// The endings of an `Answer:` line that say when it's measured, in lower case.
+pub(crate) const BEFORE_NEXT_STEP: &str = "before the next step";
+pub(crate) const AFTER_NEXT_STEPS: &str = "after the next steps";
+pub(crate) const BEFORE_NEXT_QUESTION: &str = "before the next question";
+
+pub(crate) fn for_key(measures: &str, key: &str) -> String {
+    format!("{} for {}", measures.trim_end_matches(['.', '?']), super::forms::quoted(key))
+}
+
+pub(crate) fn overlap(overlaps: bool) -> &'static str {
+    if overlaps { "they always overlap" } else { "they can miss each other" }
+}
+
 pub(crate) fn request(client: &str, kind: &str) -> String {
     format!("{client}'s {kind}")
 }
@@ -48,12 +63,15 @@ pub(crate) enum Asked<'a> {
     IsSaved(&'a str),
     GetSucceeds(&'a str),
     Replicas(&'a str),
+    Gainers(&'a str),
+    Losers(&'a str),
     Answerers(&'a str),
     Holders(&'a str),
     Hints(&'a str),
     Clock(&'a str),
     Order(&'a str, &'a str),
     Siblings,
+    Overlap,
     Smallest(&'a str),
     Spare(&'a str),
 }
@@ -68,6 +86,12 @@ pub(crate) fn suggestion(asked: Asked<'_>) -> (String, String) {
         Asked::Replicas(it) => {
             (format!("Which nodes are the replicas of {it}?"), format!("the replicas of {it}"))
         }
+        Asked::Gainers(it) => (format!("Which nodes gain {it}?"), format!("who gains {it}")),
+        Asked::Losers(it) => (format!("Which nodes lose {it}?"), format!("who loses {it}")),
+        Asked::Overlap => (
+            "Do the read and write quorums always overlap?".to_owned(),
+            "whether the quorums overlap".to_owned(),
+        ),
         Asked::Answerers(it) => (format!("Which nodes answer {it}?"), format!("who answers {it}")),
         Asked::Holders(it) => (format!("Which nodes hold {it} then?"), format!("who holds {it}")),
         Asked::Hints(it) => {
@@ -106,6 +130,13 @@ pub(crate) const TRUNCATED: &str = "a clock was truncated, so these clocks may h
 pub(crate) const HAS_LEADER: &str = "this system has a leader, so counting replicas doesn't decide it; use Dynamo, Riak or Cassandra";
 pub(crate) const NOT_PLAIN_COUNTS: &str = "with data centers or W = ANY, the textbook's sum doesn't hold; use one data center, and a number for W";
 pub(crate) const NEEDS_STRICT: &str = "a sloppy quorum lets other nodes stand in, so more may be down than the textbook says; add “strict” to the setup";
+pub(crate) const MAY_NOT_OVERLAP: &str = "R + W > N, but a sloppy quorum lets other nodes stand in, so the quorums can still miss each other; add “strict” to the setup";
+pub(crate) const NO_JOIN: &str = "no node joins or leaves among this question's steps, or above them; add a step such as “Add F at 100”";
+pub(crate) const NOT_PLACED: &str = "students can't see where the key and the nodes are on the ring; place them all, as in “A at 10”, “x at 25” and “Add F at 40”";
+pub(crate) const CONTEXT_DIFFERS: &str = "a client's put here doesn't replace its own earlier one, as it would in the Dynamo paper, because the client hadn't read a sibling; let that client get before it puts again, or send the first puts via different nodes";
+pub(crate) const CAME_ALONG: &str = "a version reaches a node here inside another client's put, which it wouldn't in the Dynamo paper; drop that write to the node too, or use Riak";
+pub(crate) const CLOCK_OF_FIRST_VALUE: &str = "this clock counts a first value, which no node wrote; write that value with a put, as in “Alice puts 0 via A”";
+pub(crate) const LOSE_BY_HAND: &str = "use a network that loses nothing, and lose a message with a line such as “Drop the write to C”";
 pub(crate) const ADD_VIA: &str = "add “via” and a node to each request";
 pub(crate) const PLACE_THE_RING: &str =
     "place the nodes and the key, as in “A at 10” and “x at 25”";
@@ -127,9 +158,10 @@ pub(crate) fn unknown_view(name: &str) -> String {
 pub(crate) fn unknown_form(text: &str) -> String {
     format!(
         "“{text}” isn't something to measure, and the simulator works the answer out; write “what Bob reads”, “what C holds”, \
-         “whether Alice's put is saved”, “whether Bob's get succeeds”, “the replicas of k”, “who answers Bob's get”, \
+         “whether Alice's put is saved”, “whether Bob's get succeeds”, “the replicas of k”, “who gains k”, \
+         “who loses k”, “who answers Bob's get”, \
          “who holds D3”, “who holds a hint for C”, “the clock of D3”, “how D2 and D3 compare”, “the number of siblings”, \
-         “the smallest R” or “how many may be down for puts”"
+         “whether the quorums overlap”, “the smallest R” or “how many may be down for puts”"
     )
 }
 
@@ -179,6 +211,25 @@ pub(crate) fn written_twice(value: &str) -> String {
 
 pub(crate) fn skipped(name: &str) -> String {
     format!("{name} is skipped in this run; ask about another step")
+}
+
+pub(crate) fn is_first_value(name: &str) -> String {
+    format!(
+        "{name} is a first value, so no put wrote it or gave it a clock; write it with a put, or ask what a node holds"
+    )
+}
+
+pub(crate) fn has_expired(name: &str) -> String {
+    format!(
+        "{name} has expired, so nodes keep only a trace of it; ask what a node holds, or what a client reads"
+    )
+}
+
+/// Offers both readings of a question. Each is an ending for its `Answer:` line, and the answer that this gives.
+pub(crate) fn two_readings([(one, first), (other, second)]: [(&str, &str); 2]) -> String {
+    format!(
+        "this question has two readings with different answers; end this line with “{one}” for {first}, or with “{other}” for {second}"
+    )
 }
 
 pub(crate) fn under_way(name: &str) -> String {
@@ -246,6 +297,11 @@ pub(crate) fn before(number: Option<usize>, step: &str) -> String {
 /// Names a teacher's line for Undo.
 pub(crate) fn line_name(label: &str) -> String {
     format!("the “{label}:” line")
+}
+
+/// Labels the button that ends an `Answer:` line with `ending`.
+pub(crate) fn rewrite(ending: &str, result: &str) -> String {
+    format!("Answer {ending} → {result}")
 }
 
 pub(crate) fn offer(answer: &str, result: &str) -> String {

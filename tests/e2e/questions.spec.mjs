@@ -166,3 +166,19 @@ test('the mouse wheel leaves a number alone, and a skip needs a second press', a
   await skip.click();
   await expect(page.getByTestId('problem-result').locator('.tag')).toContainClass('tag-idle');
 });
+
+test('one press settles a question with two readings, and the homework form shows its key', async ({ page }) => {
+  const exam = ['3 nodes, strict', 'Alice puts old via A', 'Ask: What does B hold?', 'Answer: what B holds', 'Alice puts new via A', 'Ask: Why?'];
+  await open(page, { fragment: `story=${exam.join('%0A')}`, calm: true });
+  await expect(page.getByTestId('line-rewrite')).toHaveText([/old$/, /new$/]);
+  await axe(page);
+  await page.getByTestId('open-text').click();
+  await page.getByTestId('text-rewrite').first().click();
+  await expect(page.getByTestId('text-rewrite')).toHaveCount(0);
+  await page.getByTestId('close-text').click();
+  await expect(page.getByTestId('line-result')).toHaveText('old');
+  await press(page, 'share');
+  await page.getByTestId('add-to-homework').click();
+  await expect(page.getByTestId('set-key')).toContainText(/step 1.*old$/);
+  await axe(page);
+});

@@ -21,7 +21,7 @@ const LAYERS: [(&str, &[&str]); 25] = [
     ("lesson", &["time", "limits", "stage_view", "dynamo", "sim", "check", "scenario"]),
     ("depiction", &["time", "limits", "stage_view", "dynamo", "sim", "check"]),
     ("text", &["time", "limits", "dynamo", "sim", "check", "depiction"]),
-    ("question", &["dynamo", "sim", "check", "scenario", "lesson", "text"]),
+    ("question", &["time", "dynamo", "sim", "check", "scenario", "lesson", "text"]),
     (
         "notation",
         &["time", "limits", "dynamo", "sim", "check", "scenario", "depiction", "text", "question"],

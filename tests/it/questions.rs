@@ -1,5 +1,10 @@
 //! The engine's answers to a teacher's questions, checked against the run's report, and the questions that it refuses.
 
+mod readings;
+mod statements;
+mod stories;
+mod student;
+
 use crate::homework::problem::StoryProblem;
 use crate::lesson::Answer;
 use crate::load::{self, TypedWords};
@@ -185,9 +190,12 @@ fn a_name_means_the_first_match_below_or_else_the_latest_above() {
             "Ask: ?\nBob gets\nAlice puts D3\nBob gets\nAnswer: What Bob reads # first",
             vec![values("D2")],
         ),
-        ("Ask: ?\nAnswer: what Bob reads\nSay: Now.\nBob gets", vec![values("D1")]),
         (
-            "Ask: ?\nAnswer: how D2 and D3 compare\nAsk: ?\nAnswer: what Sz holds\nAsk: ?\nAnswer: the number of siblings\nBob puts D3 via Sz",
+            "Ask: ?\nAnswer: what Bob reads before the next step\nSay: Now.\nBob gets",
+            vec![values("D1")],
+        ),
+        (
+            "Ask: ?\nAnswer: how D2 and D3 compare\nAsk: ?\nAnswer: what Sz holds before the next step\nAsk: ?\nAnswer: the number of siblings\nBob puts D3 via Sz",
             vec![json!({"relation": "concurrent"}), values("D2"), json!({"number": 2})],
         ),
         (
@@ -229,6 +237,28 @@ fn a_question_that_could_be_marked_wrongly_is_refused_on_its_line() {
         (
             "Alice puts 1 via A\n>Say: Look.\nDrop the write to C\nAsk: ?\nAnswer: the smallest R",
             "above",
+        ),
+        ("x starts as 0\nAsk: ?\n>Answer: the clock of 0", "first value"),
+        ("5 nodes\nAlice puts 1 via A\nAsk: ?\n>Answer: the replicas of x", "A at 10"),
+        ("5 nodes\nAsk: ?\n>Answer: whether the quorums overlap", "strict"),
+        ("x at 1\nAsk: ?\n>Answer: who gains x", "Add F"),
+        (
+            "Cassandra\nAlice puts 1 for 1 min via A\nWait 1 day\nAsk: ?\n>Answer: who holds 1",
+            "what a node holds",
+        ),
+        // A context can't skip a number, and a put carries the coordinator's whole copy.
+        (
+            "Bob puts 1 via B\nAlice puts 2 via B\nAlice puts 3 via C\nAsk: ?\n>Answer: the number of siblings",
+            "get before",
+        ),
+        (
+            "3 nodes, strict\nBob puts 1 via B\nDrop the write to A\nAlice puts 2 via C\nAsk: ?\n>Answer: what A holds",
+            "Riak",
+        ),
+        // This race shows with one seed in forty.
+        (
+            "Cassandra, 3 nodes, W = 1, R = 1\nx starts as 0\nAlice puts 1 via A\nRight after: Bob gets via B\nAsk: ?\n>Answer: what Bob reads",
+            "chance",
         ),
         ("Alice puts 1\n>Ask:\nAnswer: the smallest R", "words"),
     ] {

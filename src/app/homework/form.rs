@@ -1,7 +1,9 @@
 //! The form that sets homework. It keeps the teacher's unticked problems, and the homework that was in it before.
 
 use super::state::Homework;
+use crate::homework::Library;
 use crate::homework::assignment::{Assignment, SetLesson};
+use crate::homework::problem::KeyRow;
 use crate::homework::work::parse;
 use crate::scenario::json;
 use crate::sort::Sorted;
@@ -24,6 +26,8 @@ pub(crate) struct HomeworkForm<'a> {
     pub assignment: &'a Assignment,
     /// The teacher's own problems and lessons, ticked or not.
     pub own: Vec<&'a SetLesson>,
+    /// The title and the key of each ticked problem.
+    pub keys: Vec<(&'a str, Vec<KeyRow>)>,
     /// The other homework, each with the number that reopens it.
     pub earlier: Vec<(usize, &'a Assignment)>,
 }
@@ -89,13 +93,20 @@ impl Drafts {
         self.0.iter().position(|it| it.assignment == *assignment)
     }
 
-    pub(super) fn form<'a>(&'a self, assignment: &'a Assignment) -> HomeworkForm<'a> {
+    pub(super) fn form<'a>(
+        &'a self,
+        assignment: &'a Assignment,
+        library: &Library,
+    ) -> HomeworkForm<'a> {
+        let key =
+            |set: &'a SetLesson| Some((set.own.as_deref()?, library.problem(set)?.key_rows()));
         let open = self.find(assignment);
         let parts = open.map_or(&assignment.lessons, |at| &self.0[at].own);
         let all = self.0.iter().map(|it| &it.assignment).enumerate();
         HomeworkForm {
             assignment,
             own: parts.iter().filter(|it| it.own.is_some()).collect(),
+            keys: assignment.lessons.iter().filter_map(key).collect(),
             earlier: all.filter(|(at, _)| Some(*at) != open).collect(),
         }
     }

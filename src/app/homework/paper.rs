@@ -11,7 +11,8 @@ use crate::homework::assignment::Assignment;
 use crate::homework::exercises;
 use crate::homework::library::Library;
 use crate::homework::practice::Exercise;
-use crate::homework::problem::{Given, Medium, Posed, StoryProblem};
+use crate::homework::problem::{PrintedQuestion, StoryProblem};
+use crate::homework::statement::Given;
 use crate::lesson::Act;
 use crate::projection::{Selection, View};
 use crate::question::Blank;
@@ -60,23 +61,25 @@ impl Paper {
 
 /// Returns a story's questions. They have no picture, which could give an answer away.
 fn problem_questions(problem: &StoryProblem) -> Vec<PaperQuestion> {
-    let question = |(at, posed): (usize, &Posed)| {
-        let mut given = if at == 0 { problem.setup(0) } else { Vec::new() };
-        given.extend(problem.given(at, Medium::Paper).into_iter().map(|line| match line {
+    let question = |(at, printed): (usize, PrintedQuestion<'_>)| {
+        let mut given = if at == 0 { problem.setup_on_paper() } else { Vec::new() };
+        given.extend(printed.given.into_iter().map(|line| match line {
             Given::Step { number, text, .. } => page::problem::step(number, &text),
-            Given::Say(words) => words,
+            Given::Say(words) | Given::OpenQuestion(words) => words,
         }));
-        let (options, blank) = match &posed.solution.blank {
+        let own = PaperQuestion { given, asks: printed.asks.into(), ..PaperQuestion::default() };
+        let Some((_, solution)) = printed.marked else {
+            return PaperQuestion { is_open: true, answer: page::problem::UNMARKED.into(), ..own };
+        };
+        let (options, blank) = match &solution.blank {
             Blank::Choice(all) => (all.iter().map(|it| it.text.as_str().into()).collect(), ""),
             Blank::Nodes(_) => (Vec::new(), words::NODES),
             Blank::Clock(_) => (Vec::new(), words::CLOCK),
             Blank::Number => (Vec::new(), words::NUMBER),
         };
-        let (asks, answer) =
-            (posed.asks.as_str().into(), posed.solution.right.text.as_str().into());
-        PaperQuestion { given, asks, options, blank, answer, ..PaperQuestion::default() }
+        PaperQuestion { options, blank, answer: solution.right.text.as_str().into(), ..own }
     };
-    problem.questions.iter().enumerate().map(question).collect()
+    problem.on_paper().into_iter().enumerate().map(question).collect()
 }
 
 /// Plays a lesson's steps and returns its questions. A later picture or explanation could answer an earlier question, so
@@ -130,6 +133,7 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
                     picture: picture.into(),
                     options,
                     blank,
+                    is_open: false,
                     answer: reveal.was.clone().unwrap_or_default(),
                     working: reveal.after.clone().unwrap_or_default(),
                 });

@@ -4,7 +4,8 @@ use super::Task;
 use super::state::Homework;
 use crate::depiction::ReviewRow;
 use crate::homework::assignment::SetLesson;
-use crate::homework::problem::{Given, Medium, StoryProblem};
+use crate::homework::problem::StoryProblem;
+use crate::homework::statement::Given;
 use crate::homework::work::Answers;
 use crate::lesson::Answer;
 use crate::load::{self, Input};
@@ -139,8 +140,8 @@ impl Homework {
         Some(ProblemPage {
             title: words::title(set.and_then(|it| it.own.as_deref()).unwrap_or(&problem.title)),
             student: set.and_then(|_| self.binder.work(&self.assignment)).map(|it| &*it.student),
-            setup: problem.setup(next.unwrap_or(of)),
-            given: problem.given(next.unwrap_or(of - 1), Medium::Screen),
+            setup: problem.setup_on_screen(next),
+            given: problem.given_on_screen(next),
             stage,
         })
     }

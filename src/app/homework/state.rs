@@ -87,6 +87,8 @@ pub(crate) struct PaperQuestion {
     pub options: Vec<Rc<str>>,
     /// The text that says what to write as the answer, if there are no options.
     pub blank: &'static str,
+    /// Whether students answer in their own words.
+    pub is_open: bool,
     pub answer: Rc<str>,
     pub working: Rc<str>,
 }

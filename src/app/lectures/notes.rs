@@ -22,6 +22,16 @@ pub(crate) struct NotesFile {
     pub text: String,
 }
 
+impl NotesFile {
+    /// Returns our example, which a hosted page has no folder for.
+    pub(in crate::app) fn example() -> Self {
+        Self {
+            name: "week4.md".to_owned(),
+            text: include_str!("../../../examples/week4.md").to_owned(),
+        }
+    }
+}
+
 /// The file that a lecture was made of.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct NotesOrigin {

@@ -48,7 +48,8 @@ impl Screens {
     pub fn of(lines: &[TeacherLine], pauses: &[Stop], run: &History, played: &PlayedStory) -> Self {
         let mut screens = Self { lines: lines.to_vec(), ..Self::default() };
         if !screens.lines.is_empty() {
-            screens.solve(&Solver { run, played, ledger: &Ledger::of(run.whole_trace()) });
+            let ledger = Ledger::of(run.whole_trace());
+            screens.review = Solver { run, played, ledger: &ledger }.review(lines);
         }
         let cue_of = |steps: usize| {
             pauses.partition_point(|it| *it <= place_after(steps, run, played)).saturating_sub(1)
@@ -95,7 +96,7 @@ impl Screens {
 
     /// Works the answers out for a run that may have the lecturer's changes.
     pub fn solve(&mut self, solver: &Solver<'_>) {
-        self.review = solver.review(&self.lines);
+        self.review = solver.review_again(&self.review, &self.lines);
     }
 
     pub fn current(&self) -> Option<Screen> {

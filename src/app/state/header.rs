@@ -66,6 +66,7 @@ pub(in crate::app) enum Reader {
 
 impl Header {
     pub(in crate::app) fn of(scenario: Scenario) -> Self {
+        let scenario = crate::notation::migrated_scenario(scenario);
         let is_default = scenario.descends_from(&Scenario::of_workbench());
         Self {
             identity: Rc::default(),

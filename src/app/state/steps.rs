@@ -11,6 +11,7 @@ use crate::dynamo::node::Cluster;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::notation::WaitingLine;
+use crate::question::Rewrite;
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::story::PlayedStory;
 use crate::sim::story::{StepId, Stop, Timing};
@@ -81,6 +82,8 @@ pub(crate) struct LineRow {
     /// The answer, for an `Answer:` line.
     pub result: Option<String>,
     pub fault: Option<String>,
+    /// The two ways to mend an `Answer:` that has two readings.
+    pub rewrites: Vec<Rewrite>,
 }
 
 /// What the user can change about the step whose row is expanded in the list of steps.

@@ -3,12 +3,13 @@
 use super::header::Header;
 use crate::depiction::{CardTone, Lock};
 use crate::notation::{self, Ending, Reading, Remarks, ResultComments, StoryResults, TypedText};
-use crate::question::Solver;
+use crate::question::{Rewrite, Solver};
 use crate::scenario::ProblemKind;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History};
 use crate::sim::story::PlayedStory;
 use crate::text::page::story_text as words;
+use crate::text::question;
 use std::rc::Rc;
 
 /// A record of the run's state when its steps were turned into text. It's used to detect later changes.
@@ -75,6 +76,8 @@ pub(crate) struct TextPanel {
     pub error: Option<[String; 2]>,
     /// Warnings, and the reasons for skipped steps.
     pub notes: Vec<String>,
+    /// The two ways to mend the first `Answer:` that has two readings. Each has its label, and the whole new text.
+    pub rewrites: Vec<(String, Rc<str>)>,
     pub lock: Option<Lock>,
     /// Whether the text has no step, not even an invalid one.
     pub is_blank: bool,
@@ -165,6 +168,23 @@ impl StoryText {
         }
     }
 
+    fn rewrites(&self) -> Vec<(String, Rc<str>)> {
+        let mut questions = self.results.review.questions.iter();
+        let open = questions.find(|it| !it.rewrites.is_empty()).filter(|_| self.text == self.read);
+        let Some(question) = open else { return Vec::new() };
+        let Some((line, _)) = self.reading.teacher_lines.get(question.answer) else {
+            return Vec::new();
+        };
+        let mended = |it: &Rewrite| {
+            let label = question::rewrite(it.moment.ending(), &it.result);
+            (
+                words::on_line(*line, &label),
+                notation::with_words(&self.read, *line, &it.words).into(),
+            )
+        };
+        question.rewrites.iter().map(mended).collect()
+    }
+
     pub fn panel(&self, lock: Option<Lock>) -> TextPanel {
         let error = self.reading.remarks.first_error();
         let all_results = self.reading.line_results(&self.results);
@@ -205,6 +225,7 @@ impl StoryText {
                 .chain(skipped)
                 .chain(omitted)
                 .collect(),
+            rewrites: if error.is_none() && lock.is_none() { self.rewrites() } else { Vec::new() },
             lock,
             is_blank: self.reading.lines.is_empty()
                 && self.reading.teacher_lines.is_empty()

@@ -1,7 +1,7 @@
 //! **Ask the class**: a form that adds a question, with a menu of the answers that fit its place.
 
 use super::{Outline, StoryEditor};
-use crate::question::{Offer, Solver};
+use crate::question::{Moment, Offer, Solver};
 use crate::scenario::{LineLabel, TeacherLine};
 use crate::sim::ledger::Ledger;
 use crate::sim::story::{PlayedStory, until_quiet};
@@ -59,8 +59,31 @@ impl StoryEditor<'_> {
         let mut lines = original.header.lines().to_vec();
         let at = lines.partition_point(|it| it.after <= after);
         lines.splice(at..at, new);
+        for (line, words) in lines.iter_mut().zip(self.words_with(at, place, answer)) {
+            line.text = words.unwrap_or_else(|| std::mem::take(&mut line.text));
+        }
         self.replace_lines(&original, lines, story_text::addition(&ask[0].to_string()), None)?;
         *self.panel = crate::app::Panel::Home;
         Some(())
+    }
+
+    /// Returns the words of each `Answer:` once a question stands at index `at` of the lines, below `place` steps. They state
+    /// a moment wherever the new question would leave two readings.
+    fn words_with(&self, at: usize, place: usize, answer: Option<&str>) -> Vec<Option<String>> {
+        let old = self.document.header().lines();
+        let mut new = vec![TeacherLine::new(place, LineLabel::Ask, "?")];
+        new.extend(answer.map(|it| TeacherLine::new(place, LineLabel::Answer, it)));
+        let (at, added) = (at.min(old.len()), new.len());
+        let lines = [&old[..at], &new, &old[at..]].concat();
+        let reworded = self.document.solved(&self.caches.depiction, |solver| {
+            let questions = solver.review(old).questions;
+            let settled =
+                questions.iter().filter(|it| it.moment != Moment::Usual || it.solution.is_err());
+            let settled = Vec::from_iter(
+                settled.map(|it| it.answer + if it.answer < at { 0 } else { added }),
+            );
+            solver.with_usual_readings(&lines, &|answer| !settled.contains(&answer))
+        });
+        reworded.into_iter().map(|it| it.is_answer().then_some(it.text)).collect()
     }
 }

@@ -157,6 +157,7 @@ impl Outline<'_> {
                 } else {
                     None
                 },
+                rewrites: if is_over { review.rewrites_at(index).to_vec() } else { Vec::new() },
             })
         };
         lines.iter().enumerate().filter(is_listed).map(row).collect()

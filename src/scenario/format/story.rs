@@ -139,7 +139,7 @@ pub(crate) enum NamedEnds {
 /// Returns the digest of a file's setup and of `script`. Titles, comments, the teacher's lines and the view don't count.
 pub(crate) fn digest<'a>(head: &File, script: impl Iterator<Item = &'a ScenarioStep>) -> String {
     let script = Some(script.map(|step| ScenarioStep { comment: None, ..step.clone() }).collect());
-    let (schema, comment, title, about, caption, view, lines, lesson) = Default::default();
+    let (schema, comment, title, about, caption, view, lines, edition, lesson) = Default::default();
     let file: File = File {
         schema,
         comment,
@@ -148,6 +148,7 @@ pub(crate) fn digest<'a>(head: &File, script: impl Iterator<Item = &'a ScenarioS
         caption,
         view,
         lines,
+        edition,
         lesson,
         script,
         ..head.clone()

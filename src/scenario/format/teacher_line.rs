@@ -47,6 +47,10 @@ impl TeacherLine {
         matches!(self.label, LineLabel::Say | LineLabel::Ask)
     }
 
+    pub(crate) fn is_answer(&self) -> bool {
+        self.label == LineLabel::Answer
+    }
+
     /// Returns the view that a `View:` line names.
     pub(crate) fn view(&self) -> Option<StageView> {
         if self.label != LineLabel::View {

@@ -1,6 +1,8 @@
 //! A teacher's story as a problem: how it's set, and what students read.
 
 use super::homework::counted;
+use crate::text::log::{self, list};
+use crate::time::SimDuration;
 
 pub(crate) const NO_ANSWERS: &str = "this story has no question to mark; add a line such as “Ask: What does Bob read?”, and below it “Answer: what Bob reads”";
 pub(crate) const NO_ANSWERS_IN_NOTES: &str = "these notes have no question to mark; in a story block, add a line such as “Ask: What does Bob read?”, and below it “Answer: what Bob reads”";
@@ -36,6 +38,85 @@ pub(crate) fn title(own: &str) -> &str {
 
 pub(crate) fn placement(key: &str, nodes: &str) -> String {
     format!("The replicas of {key} are {nodes}.")
+}
+
+pub(crate) fn next_on_ring(nodes: &[String]) -> String {
+    format!("After them on the ring: {}.", nodes.join(", then "))
+}
+
+pub(crate) fn with_places(step: &str, places: &[String]) -> String {
+    format!("{step} ({})", places.join("; "))
+}
+
+pub(crate) fn hinted_handoff(is_on: bool) -> &'static str {
+    if is_on {
+        "Hinted handoff is on, and a hint is delivered as soon as its node can be reached."
+    } else {
+        "Hinted handoff is off."
+    }
+}
+
+pub(crate) fn read_repair(is_on: bool) -> &'static str {
+    if is_on {
+        "Read repair is on, and mends every stale replica that answers a get."
+    } else {
+        "Read repair is off."
+    }
+}
+
+pub(crate) fn anti_entropy(every: Option<SimDuration>) -> String {
+    match every {
+        Some(every) => format!("Anti-entropy runs every {}.", log::length(every)),
+        None => "Anti-entropy is off.".to_owned(),
+    }
+}
+
+pub(crate) const FAILED_PUT_STAYS: &str =
+    "A put that gets too few answers fails, but stays on the nodes that it reached.";
+pub(crate) const REPLACES_WHAT_WAS_SEEN: &str = "A put replaces only the versions that its client has read or written, even if its clock is higher than others.";
+pub(crate) const KNOWN_FAILURES: &str = "A coordinator doesn't ask nodes that it knows to be unreachable. If too few are left, it refuses the request, and stores nothing.";
+
+pub(crate) fn already_knows(node: &str, peers: &[String]) -> String {
+    format!("By now, {node} takes {} to be unreachable.", list(peers))
+}
+
+/// Names the moment after `step`, which has its number and its words. `None` stands for the story's start.
+pub(crate) fn moment(step: Option<(usize, &str)>) -> String {
+    step.map_or_else(
+        || "at the start".to_owned(),
+        |(number, text)| format!("after step {number} ({text})"),
+    )
+}
+
+pub(crate) fn go_back(moment: &str) -> String {
+    format!("The next question is about the moment {moment}.")
+}
+
+pub(crate) const OPEN_QUESTION: &str = "Open question.";
+pub(crate) const OPEN_ON_SCREEN: &str = "To think about, for no mark: ";
+pub(crate) const UNMARKED: &str = "Open question, for you to mark.";
+pub(crate) const KEY: &str = "Check the key";
+pub(crate) const DOUBTS: &str = "These questions keep their key, but check them";
+
+/// Returns what follows a question in a key, up to its answer.
+pub(crate) fn answered(moment: &str) -> String {
+    format!("Answered {moment}:")
+}
+
+pub(crate) fn doubt(number: usize, asks: &str, answer: &str, now: &str) -> String {
+    format!("question {number}, “{asks}”, has the key “{answer}”. {now}")
+}
+
+pub(crate) fn now_answered(answer: &str) -> String {
+    format!("Today its answer would be “{answer}”.")
+}
+
+pub(crate) fn now_refused(cause: &str) -> String {
+    format!("Today it would be refused: {cause}.")
+}
+
+pub(crate) fn doubt_in(title: &str, doubt: &str) -> String {
+    format!("In {title}, {doubt}")
 }
 
 pub(crate) fn progress(number: usize, of: usize) -> String {

@@ -18,6 +18,8 @@ pub(crate) const DRAFTS: &str = "Your drafts";
 pub(crate) const DRAFTS_ABOUT: &str =
     "This browser keeps them as you type. To edit one from elsewhere, give its link or file.";
 pub(crate) const PASTE: &str = "A lecture's link";
+pub(crate) const OPEN_EXAMPLE: &str = "Open example notes";
+pub(crate) const SAVE_EXAMPLE: &str = "Save example notes";
 pub(crate) const OPEN_FILE: &str = "Open a file…";
 pub(crate) const EDIT: &str = "Edit";
 pub(crate) const REMOVE: &str = "Remove";

@@ -18,6 +18,21 @@ fn the_example_has_no_warning() {
 }
 
 #[test]
+fn check_prints_each_answer_with_its_step() {
+    let story = "3 nodes, W = 3\nAsk: Saved?\nAnswer: whether Alice's put is saved\nKill C\nAlice puts 1 via A\nRestart C";
+    for input in [story.to_owned(), block(story)] {
+        let printed = piped(&["check", "--answers", "-"], &input).output;
+        assert!(
+            ["Saved?", "step 2", "not acknowledged"].iter().all(|it| printed.contains(it)),
+            "{printed}"
+        );
+        let json = piped(&["check", "--answers", "--json", "-"], &input).output;
+        let report: Value = serde_json::from_str(&json).unwrap();
+        assert_eq!(report[0]["keys"][0]["questions"][0]["answer"], "not acknowledged");
+    }
+}
+
+#[test]
 fn a_link_opens_a_lecture_with_a_part_for_each_story() {
     let own = block(&format!("Title: \"Own\" \\\n{PUT}"));
     let notes = format!("# Week\n## The `ring`\n{}{own}", block(PUT));

@@ -13,12 +13,17 @@ const PROBLEM: &str = "Title: Counting\nCaption: secret caption\n5 nodes, N = 5,
 fn students_get_a_problems_statement_and_nothing_else() {
     let folder = Folder::new("students");
     let shown = rendered(&folder.published(&block(PROBLEM), &BASE));
-    for given in
-        ["Counting", "W = 2", "given words", "Alice puts 1 via A", "Which R", "Bob gets via B"]
-    {
+    for given in [
+        "Counting",
+        "W = 2, R = 5",
+        "given words",
+        "Alice puts 1 via A",
+        "Which R",
+        "Bob gets via B",
+    ] {
         assert!(shown.text.contains(given), "{given}: {}", shown.text);
     }
-    for hidden in ["secret", "later words", "R = ", "4", "smallest"] {
+    for hidden in ["secret", "later words", "4", "smallest"] {
         assert!(!shown.text.contains(hidden), "{hidden}: {}", shown.text);
     }
     assert_eq!(folder.list("out"), ["w.md"]);

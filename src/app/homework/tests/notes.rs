@@ -231,3 +231,13 @@ fn a_link_or_a_file_with_notes_says_so_and_offers_one_without() {
         }
     }
 }
+
+#[test]
+fn teach_opens_and_saves_the_example_without_a_file() {
+    let mut teacher = Browser::at("teach");
+    teacher.send(TeachMsg::OpenExample);
+    assert_eq!(teacher.model.desk.lecture().unwrap().parts.len(), 7);
+    let saved = crate::app::update(&mut teacher.model, TeachMsg::SaveExample);
+    let text = read("examples/week4.md");
+    assert!(saved.contains(&crate::app::Request::SaveFile { name: "week4.md".to_owned(), text }));
+}

@@ -174,7 +174,7 @@ fn another_answer_changes_neither_the_unanswered_page_nor_the_worksheet() {
     for (story, measure, other) in [
         (RING, "who holds a hint for E", "who holds 1"),
         (STALE, "what Bob reads", "what A holds"),
-        (VECTORS, "the clock of Bob's put", "the clock of Alice's put"),
+        (VECTORS, "the clock of Bob's put", "the clock of Alice's put after the next steps"),
     ] {
         let seen = |story: &str| {
             let (mut student, mut pages) = (Browser::student(&set(&[story]), "Fay"), Vec::new());
@@ -198,7 +198,8 @@ fn another_answer_changes_neither_the_unanswered_page_nor_the_worksheet() {
         assert_ne!(own.2, changed.2);
     }
     let printed = format!("{:?}", [worksheet(RING), worksheet(STALE)]);
-    assert!(!printed.contains("SAID") && !printed.contains("R = 3"), "{printed}");
+    assert!(!printed.contains("SAID"), "{printed}");
+    assert!(printed.contains("R = 3"), "Bob's get needs it: {printed}");
 }
 
 #[test]
@@ -281,14 +282,14 @@ fn a_stored_draft_of_a_lesson_is_saved_with_all_its_texts_and_goes_into_homework
 
 #[test]
 fn steps_that_prepare_the_next_question_are_no_part_of_this_one() {
-    use crate::homework::problem::{Medium, StoryProblem};
+    use crate::homework::problem::StoryProblem;
     let statement_lengths = |between: &str| {
         let story = format!(
-            "Nodes: A, B, C, E\nA at 10\nB at 30\nC at 50\nE at 70\nk at 40\nAsk: Where?\nAnswer: the replicas of k\n{between}\n\
+            "Nodes: A, B, C, E\nA at 10\nB at 30\nC at 50\nE at 70\nk at 40\nAsk: Where?\nAnswer: the replicas of k after the next steps\n{between}\n\
              Ask: Saved?\nAnswer: whether Alice's put is saved\nAlice puts k = 1 via C\nKill A"
         );
         let problem = StoryProblem::read(&story).unwrap();
-        [0, 1].map(|at| problem.given(at, Medium::Screen).len())
+        [0, 1].map(|at| problem.given_on_screen(Some(at)).len())
     };
     assert_eq!(statement_lengths("Kill E"), [0, 2]);
     assert_eq!(statement_lengths("Add D at 55\nKill E"), [1, 3]);

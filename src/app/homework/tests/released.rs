@@ -86,7 +86,7 @@ fn entries(name: &str) -> Vec<Value> {
 }
 
 /// The stories whose text relies on a reading that has changed, each with a part of its text and what that now is.
-const REWORDED: [(&str, &str, &str); 5] = [
+const REWORDED: [(&str, &str, &str); 8] = [
     (
         "Two keys",
         "Is this a question? Answer: yes or no",
@@ -96,16 +96,35 @@ const REWORDED: [(&str, &str, &str); 5] = [
     ("Riak without R", "Riak", "R = 2\nRiak"),
     ("A later N", "Cassandra", "W = 2, R = 2\nCassandra"),
     ("DynamoDB without W", "DynamoDB", "W = 2\nDynamoDB"),
+    ("Sloppy", "who holds a hint for C", "who holds a hint for C before the next step"),
+    (
+        "Quorum sizes",
+        "how many may be down for puts",
+        "how many may be down for puts after the next steps",
+    ),
+    ("A join", "the replicas of k2", "the replicas of k2 after the next steps"),
 ];
+
+/// Returns what 0.9.0 showed of each problem, with one correction: it hid the W that the smallest R follows from.
+fn problems() -> Vec<Value> {
+    let mut all = entries("problems.json");
+    let counts = all.iter_mut().find(|it| it["title"] == "Counts").expect("a problem");
+    counts["seen"]["statements"][0][0] = json!("Dynamo, 5 nodes, N = 5, W = 2, strict");
+    all
+}
 
 #[test]
 fn a_file_a_link_and_a_stored_run_keep_their_rows_text_and_answers() {
-    for story in entries("stories.json") {
-        let title = text_of(&story["title"]);
+    for mut story in entries("stories.json") {
+        let title = text_of(&story["title"]).to_owned();
         let mut text = text_of(&story["text"]).to_owned();
         for (_, old, new) in REWORDED.iter().filter(|it| it.0 == title) {
             assert!(text.contains(old), "{title}");
             text = text.replacen(old, new, 1);
+            let mut lines = story["steps"]["lines"].as_array_mut().unwrap().iter_mut();
+            if let Some(answer) = lines.find(|it| it[1] == "Answer" && it[2] == *old) {
+                answer[2] = json!(new);
+            }
         }
         for open in [
             FileMsg::OpenFile(text_of(&story["file"]).into()),
@@ -129,7 +148,7 @@ fn a_file_a_link_and_a_stored_run_keep_their_rows_text_and_answers() {
 
 #[test]
 fn a_problems_link_keeps_its_identity_and_its_key_also_after_a_reload() {
-    for problem in entries("problems.json") {
+    for problem in problems() {
         let mut student = Browser::at(text_of(&problem["link"]));
         assert_eq!(student.seen_problem(), problem["seen"], "{}", problem["title"]);
         student.reload();
@@ -168,7 +187,7 @@ fn an_assignment_keeps_its_problems_and_a_students_stored_work() {
     let code = address.trim_end().split_once("#assignment=").unwrap().1;
     assert_eq!(Assignment::read(code).unwrap().id(), stored["id"]);
     let mut student = Browser::student(code, "Cy");
-    for (at, problem) in entries("problems.json").iter().enumerate() {
+    for (at, problem) in problems().iter().enumerate() {
         student.send(HomeworkMsg::OpenTask(Task::Lesson(at)));
         assert_eq!(student.seen_problem(), problem["seen"], "{}", problem["title"]);
         student.send(HomeworkMsg::CloseProblem);

@@ -286,3 +286,52 @@ fn an_answer_of_no_known_form_is_refused_as_it_is_typed() {
     assert!(teacher.model.run().outline().typed_steps().error.is_some());
     assert_eq!(teacher.lines().0.len(), 1);
 }
+
+const EXAM: &str = "3 nodes, strict
+Alice puts old via A
+Ask: What does B hold?
+Answer: what B holds # first
+Alice puts new via A
+Ask: Is it saved?
+Answer: whether Alice's put is saved";
+
+#[test]
+fn one_press_picks_either_reading_in_the_list_or_in_the_text() {
+    for (choice, answer) in ["old", "new"].into_iter().enumerate() {
+        let mut teacher = Browser::with_story(EXAM);
+        teacher.send(TimeMsg::JumpToEnd);
+        assert_eq!(teacher.lines().1, ["saved"]);
+        let rewrites = teacher.model.run().outline().step_list().lines[1].rewrites.clone();
+        teacher.send(StoryMsg::EditLine(1, LineEdit::Type(rewrites[choice].words.clone())));
+        teacher.send(TimeMsg::JumpToEnd);
+        assert_eq!(teacher.lines().1, [answer, "saved"]);
+
+        let mut teacher = Browser::with_story(EXAM);
+        teacher.send(TextMsg::Open);
+        let (_, text) = teacher.model.run().outline().text_panel().unwrap().rewrites.remove(choice);
+        assert!(text.contains("# first"), "{text}");
+        teacher.send(TextMsg::Type(text));
+        teacher.send(TextMsg::Close);
+        let mut teacher = Browser::at(&teacher.model.snapshot().text());
+        teacher.send(TimeMsg::JumpToEnd);
+        assert_eq!(teacher.lines().1, [answer, "saved"]);
+    }
+}
+
+#[test]
+fn a_question_from_the_form_leaves_no_other_with_two_readings() {
+    let mut teacher = Browser::with_story(EXAM.rsplit_once("\nAsk").unwrap().0);
+    teacher.send(TimeMsg::JumpToEnd);
+    teacher.send(StoryMsg::PlaceQuestion(2));
+    teacher.send(StoryMsg::Ask("Why?".to_owned(), None));
+    teacher.send(TimeMsg::JumpToEnd);
+    assert_eq!(teacher.lines().1, ["new"]);
+}
+
+#[test]
+fn a_run_that_was_stored_without_its_text_keeps_its_answers() {
+    let file = crate::load::story(EXAM).json(crate::load::TypedWords::Dropped);
+    let mut teacher = Browser::with_story(&file.replace(",\"edition\":2", ""));
+    teacher.send(TimeMsg::JumpToEnd);
+    assert_eq!(teacher.lines().1, ["new", "saved"]);
+}

@@ -111,6 +111,10 @@ fn results(marking: &Marking, grading: Option<&Grading>, link: &AppLink) -> Html
                 <button class="button is-primary" data-testid="marks-save" onclick={move |_| save(&name, &csv, &sender)}>{ words::SAVE }</button>
             </div>
             <p class="homework-warning" hidden={!marking.needs_assignment()} data-testid="marks-partial">{ page::gradebook::NEEDS_ASSIGNMENT }</p>
+            <section class="card" hidden={marking.doubts.is_empty()} data-testid="marks-doubts">
+                <h3>{ page::problem::DOUBTS }</h3>
+                { for marking.doubts.iter().map(|it| html! { <p>{ it }</p> }) }
+            </section>
             { gradebook::card(marking, grading, link) }
             <section class="card" hidden={missed.len() == 0}>
                 <h3>{ words::MOST_MISSED }</h3>

@@ -95,6 +95,7 @@ fn question(question: &PaperQuestion, number: usize) -> Html {
                 }
                 { for options }
                 <p class="paper-blank" hidden={question.blank.is_empty()}>{ question.blank }</p>
+                if question.is_open { <div class="paper-room" data-testid="paper-room"></div> }
             </div>
             { picture }
         </section>

@@ -19,6 +19,9 @@ const NEXT: &str = "problem-next";
 pub(super) fn page(page: &ProblemPage<'_>, link: &AppLink) -> Html {
     let line = |given: &Given| match given {
         Given::Say(text) => html! { <p class="problem-say" dir="auto">{ text }</p> },
+        Given::OpenQuestion(text) => {
+            html! { <p class="problem-say" data-testid="open-question"><b>{ words::OPEN_ON_SCREEN }</b><bdi>{ text }</bdi></p> }
+        }
         Given::Step { number, text, is_asked } => html! {
             <p class={classes!("problem-step", is_asked.then_some("is-asked"))} translate="no"><span>{ number }</span>{ " " }<span>{ text }</span></p>
         },

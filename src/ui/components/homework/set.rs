@@ -3,7 +3,7 @@
 use super::files::{FileButton, sends_files};
 use super::{button, link_field, page_link, tool_head};
 use crate::app::homework::{
-    Assignment, HomeworkForm, HomeworkMsg, PRACTICE_QUESTIONS_MAX, TeachingPage,
+    Assignment, HomeworkForm, HomeworkMsg, KeyRow, PRACTICE_QUESTIONS_MAX, TeachingPage,
 };
 use crate::app::{Listed, TeachMsg};
 use crate::depiction::PracticeKind;
@@ -53,6 +53,10 @@ pub(super) fn form(form: &HomeworkForm<'_>, listed: &[Listed], link: &AppLink) -
                         <FileButton name="set-own" label={words::ADD_OWN} {on_files} />
                     </div>
                 </section>
+                <section class="card" hidden={form.keys.is_empty()} data-testid="set-key">
+                    <h3>{ page::problem::KEY }</h3>
+                    { for form.keys.iter().map(|(title, rows)| key(title, rows)) }
+                </section>
                 <section class="card">
                     <h3>{ words::LESSONS }</h3>
                     <div class="set-chapters">{ for listed.chunk_by(|_, next| next.chapter.is_none()).map(chapter) }</div>
@@ -72,6 +76,23 @@ pub(super) fn form(form: &HomeworkForm<'_>, listed: &[Listed], link: &AppLink) -
             </div>
             { result(assignment, link) }
         </>
+    }
+}
+
+fn key(title: &str, rows: &[KeyRow]) -> Html {
+    let row = |row: &KeyRow| {
+        html! {
+            <li>
+                <bdi>{ &row.question }</bdi>
+                <p><span class="muted">{ page::problem::answered(&row.moment) }</span>{ " " }<b><bdi>{ &row.answer }</bdi></b></p>
+            </li>
+        }
+    };
+    html! {
+        <div class="set-key">
+            <b dir="auto">{ title }</b>
+            <ol>{ for rows.iter().map(row) }</ol>
+        </div>
     }
 }
 

@@ -20,7 +20,13 @@ pub(super) fn tools(desk: &Desk, link: &AppLink) -> Html {
     html! {
         <>
             { head(words::TEACH, words::ABOUT) }
-            { card(words::NOTES, words::NOTES_ABOUT, html! { <FileButton name="open-notes" label={words::OPEN_FILE} on_files={sends_files(open_file, link)} /> }) }
+            { card(words::NOTES, words::NOTES_ABOUT, html! {
+                <>
+                    <FileButton name="open-notes" label={words::OPEN_FILE} on_files={sends_files(open_file, link)} />
+                    { button("open-example", words::OPEN_EXAMPLE, TeachMsg::OpenExample.into(), link) }
+                    { button("save-example", words::SAVE_EXAMPLE, TeachMsg::SaveExample.into(), link) }
+                </>
+            }) }
             { card(words::LECTURE, words::LECTURE_ABOUT, html! {
                 <>
                     { button("new-lecture", words::NEW_LECTURE, TeachMsg::NewLecture.into(), link) }

@@ -43,6 +43,14 @@ pub(super) fn Line(LineProps { line, is_open }: &LineProps) -> Html {
         browser::after_render(|| browser::reveal_and_focus(ACTIONS_TITLE));
         Some(ViewMsg::OpenPanel(Panel::Network).into())
     });
+    let rewrites = line.rewrites.iter().map(|it| {
+        let words = it.words.clone();
+        let onclick = on_edit.reform(move |_: MouseEvent| {
+            browser::focus(STEPS_TITLE);
+            LineEdit::Type(words.clone())
+        });
+        html! { <button class="button is-small" data-testid="line-rewrite" {onclick}>{ question::rewrite(it.moment.ending(), &it.result) }</button> }
+    });
     html! {
         <li class={classes!("step", "is-line", is_open.then_some("is-open"))} data-label={line.label} data-testid="teacher-line">
             <button class="step-row" aria-expanded={aria_bool(*is_open)} onclick={link.sends(StoryMsg::ToggleLine(index))}>
@@ -54,6 +62,9 @@ pub(super) fn Line(LineProps { line, is_open }: &LineProps) -> Html {
                     <span class="step-remark" data-testid="line-fault">{ fault.clone() }</span>
                 }
             </button>
+            if !line.rewrites.is_empty() {
+                <div class="rewrites">{ for rewrites }</div>
+            }
             if *is_open {
                 <div class="step-details">
                     <div class="step-fields">{ typed(question::WORDS, "line-words", line.text.clone(), &on_edit.reform(LineEdit::Type)) }</div>

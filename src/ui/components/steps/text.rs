@@ -8,6 +8,7 @@ use crate::ui::browser;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::use_link;
 use gloo_timers::callback::Timeout;
+use std::rc::Rc;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -66,6 +67,15 @@ pub(crate) fn StoryText(StoryTextProps { panel }: &StoryTextProps) -> Html {
         let is_shown = text.chars().count() <= TWO_LINES_LETTERS;
         html! { <li class={classes!(is_shown.then_some("visually-hidden"))}>{ words::result(number, text) }</li> }
     };
+    let rewrite = |(label, text): &(String, Rc<str>)| {
+        let (link, text) = (link.clone(), Rc::clone(text));
+        let onclick = move |_: MouseEvent| {
+            browser::focus(STEPS_TITLE);
+            link.send(TextMsg::Type(Rc::clone(&text)));
+            link.send(TextMsg::Pause);
+        };
+        html! { <button class="button is-small" data-testid="text-rewrite" {onclick}>{ label.clone() }</button> }
+    };
     html! {
         <section class="story-text" aria-labelledby={STEPS_TITLE} data-testid="steps-text">
             <div class="panel-head">
@@ -87,6 +97,7 @@ pub(crate) fn StoryText(StoryTextProps { panel }: &StoryTextProps) -> Html {
                 { for panel.lock.map(|lock| html! { <p class="steps-note" data-testid="steps-lock">{ steps::lock(lock) }</p> }) }
                 { for panel.is_blank.then(|| html! { <p class="steps-note">{ words::HINT }</p> }) }
             </div>
+            <div class="rewrites" hidden={panel.rewrites.is_empty()}>{ for panel.rewrites.iter().map(rewrite) }</div>
             <ul class="steps-note story-results" aria-label={words::RESULTS}>{ for results.map(result) }</ul>
             { help() }
         </section>
