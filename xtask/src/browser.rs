@@ -28,8 +28,11 @@ const PLACES: [&str; 6] = [
     "C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe",
 ];
 
-/// Debian packages, including the lighter headless shell that the end-to-end tests prefer.
-const PACKAGES: [&str; 3] = ["chromium", "chromium-driver", "chromium-headless-shell"];
+/// Debian's package of Chromium without its toolbar, and the program in it. The end-to-end tests and the build prefer it,
+/// because they take two thirds longer in the whole browser.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
+const PACKAGES: [&str; 3] = ["chromium", "chromium-driver", HEADLESS_SHELL];
 
 /// Paths to a browser and its ChromeDriver.
 pub struct Browser {
@@ -68,6 +71,9 @@ impl Browser {
 /// Fails with installation instructions if neither is available.
 pub fn program() -> Result<PathBuf> {
     if let Some(program) = find_program()? {
+        if may_install() && lacks_headless_shell(&program, System::here()) {
+            install(&[HEADLESS_SHELL])?;
+        }
         return Ok(program);
     }
     if may_install() {
@@ -93,6 +99,13 @@ pub fn with_driver() -> Result<Browser> {
          chromium-driver), or set CHROMEDRIVER to its path",
     )?;
     Ok(Browser { program, driver })
+}
+
+/// Returns true if `program` is Debian's Chromium, installed without its headless shell.
+fn lacks_headless_shell(program: &Path, system: System) -> bool {
+    system == System::Debian
+        && program.ends_with("bin/chromium")
+        && !program.with_file_name(HEADLESS_SHELL).is_file()
 }
 
 fn may_install() -> bool {
@@ -151,8 +164,23 @@ fn install_with(apt: &Path, packages: &[&str], is_allowed: bool) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::install_with;
+    use super::{HEADLESS_SHELL, System, install_with, lacks_headless_shell};
+    use std::fs;
     use std::path::Path;
+
+    #[test]
+    fn a_chromium_that_is_already_there_may_still_lack_its_shell() {
+        let root = std::env::temp_dir().join(format!("xtask-shell-{}", std::process::id()));
+        let programs = root.join("bin");
+        fs::create_dir_all(&programs).unwrap();
+        let chromium = programs.join("chromium");
+        assert!(lacks_headless_shell(&chromium, System::Debian));
+        assert!(!lacks_headless_shell(&chromium, System::Ubuntu));
+        assert!(!lacks_headless_shell(&programs.join("google-chrome"), System::Debian));
+        fs::write(programs.join(HEADLESS_SHELL), "").unwrap();
+        assert!(!lacks_headless_shell(&chromium, System::Debian));
+        fs::remove_dir_all(root).unwrap();
+    }
 
     #[test]
     fn prints_the_command_instead_of_running_it_unasked() {
