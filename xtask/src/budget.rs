@@ -1,11 +1,12 @@
 //! Checks the page's download size, using Brotli at maximum quality.
 
 use crate::node::Node;
+use crate::process::joined;
 use crate::server::Encoding;
 use crate::{article, split};
 use anyhow::{Context, Result, bail};
-use std::fs;
 use std::path::Path;
+use std::{fs, thread};
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
@@ -97,7 +98,7 @@ fn verdict(what: &str, size: usize, budget: usize) -> Result<()> {
 
 fn measure(folder: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<Vec<Measured>> {
     let cannot_read = || format!("cannot read {}", folder.display());
-    let mut files = Vec::new();
+    let mut contents = Vec::new();
     let mut folders = vec![folder.to_path_buf()];
     while let Some(next) = folders.pop() {
         for entry in fs::read_dir(&next).with_context(cannot_read)? {
@@ -111,14 +112,20 @@ fn measure(folder: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<Vec<Measur
             if COUNTED.iter().any(|counted| ending == *counted) && is_wanted(&name) {
                 let content = fs::read(&path).with_context(cannot_read)?;
                 let name = path.strip_prefix(folder).unwrap_or(&path);
-                files.push(Measured {
-                    name: name.display().to_string(),
-                    raw: content.len(),
-                    compressed: (BROTLI.compress)(&content)?.len(),
-                });
+                contents.push((name.display().to_string(), content));
             }
         }
     }
+    // Brotli uses one core, and a large part takes it half a minute.
+    let mut files = thread::scope(|scope| {
+        let threads = Vec::from_iter(contents.into_iter().map(|(name, content)| {
+            scope.spawn(move || {
+                let compressed = (BROTLI.compress)(&content)?.len();
+                Ok(Measured { name, raw: content.len(), compressed })
+            })
+        }));
+        threads.into_iter().map(joined).collect::<Result<Vec<_>>>()
+    })?;
     files.sort_by_key(|file| std::cmp::Reverse(file.compressed));
     Ok(files)
 }
