@@ -30,7 +30,7 @@ pub struct Options {
 const NATIVE_CHECKS: [Stage; 4] =
     [Stage::Format, Stage::ClippyNative, Stage::Rustdoc, Stage::XtaskTests];
 /// The lint stages for the page's code. They can run before the page is built.
-const PAGE_LINTS: [Stage; 3] = [Stage::JavaScript, Stage::ClippyWasm, Stage::DeadCode];
+const PAGE_LINTS: [Stage; 2] = [Stage::JavaScript, Stage::ClippyWasm];
 const PAGE_CHECKS: [Stage; 2] = [Stage::PageSize, Stage::Schema];
 const THOROUGH_ONLY: [Stage; 3] = [Stage::WasmTests, Stage::Installed, Stage::OtherBrowsers];
 const HAS_WEBKIT: bool = cfg!(target_os = "linux");
@@ -54,7 +54,8 @@ pub fn run(options: &Options) -> Result<bool> {
     let in_browser = [&[Stage::EndToEnd, Stage::Tour], &THOROUGH_ONLY[..]].concat();
     if options.native {
         run_each(&mut report, &[&NATIVE_CHECKS[..], &[Stage::NativeTests]].concat());
-        let stages = [&PAGE_LINTS[..], &[Stage::Page], &PAGE_CHECKS, &in_browser].concat();
+        let stages =
+            [&PAGE_LINTS[..], &[Stage::DeadCode, Stage::Page], &PAGE_CHECKS, &in_browser].concat();
         report.leave_out(&stages, "because of --native");
         return report.close();
     }
@@ -105,11 +106,14 @@ fn build_and_test_natively(report: &mut Report, options: &Options) -> Result<()>
             drop(dist::prepare());
             dist::build()
         });
-        run_each(report, &NATIVE_CHECKS);
-        if !options.after_cargo_test {
-            report.run(Stage::NativeTests);
-        }
-        run_each(report, &PAGE_LINTS);
+        let stages = if options.after_cargo_test {
+            // `.ci/run` has compiled the page. Trunk's hook runs Cargo, and would wait minutes for native clippy's lock.
+            [&PAGE_LINTS[..], &NATIVE_CHECKS].concat()
+        } else {
+            [&NATIVE_CHECKS[..], &[Stage::NativeTests], &PAGE_LINTS].concat()
+        };
+        run_each(report, &stages);
+        report.run(Stage::DeadCode);
         report.record(Stage::Page, || joined(page));
     });
     run_each(report, &PAGE_CHECKS);
