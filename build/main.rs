@@ -12,12 +12,13 @@ use std::{env, fs};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-const INPUTS: [&str; 10] = [
+const INPUTS: [&str; 11] = [
     "Cargo.lock",
     "build",
     "docs/guide",
     "docs/guide.md",
     "docs/reference/systems.md",
+    "examples/week4.md",
     "index.html",
     "lessons",
     "runs",

@@ -9,7 +9,7 @@ use std::time::SystemTime;
 use walkdir::WalkDir;
 
 /// Everything that ends up in `dist/`, or decides how it's built.
-const INPUTS: [&str; 29] = [
+const INPUTS: [&str; 30] = [
     ".cargo",
     "Cargo.lock",
     "Cargo.toml",
@@ -18,6 +18,7 @@ const INPUTS: [&str; 29] = [
     "docs/guide",
     "docs/guide.md",
     "docs/reference/systems.md",
+    "examples/week4.md",
     "index.html",
     "lessons",
     "runs",
