@@ -194,12 +194,7 @@ fn placement(story: &Story, world: &World, key: &str) -> Vec<String> {
     }
     let (cluster, own) = (world.cluster(), world.names().key_or_unused(key));
     let replicas = cluster.view.ring.primaries(own, cluster.policy.quorum.n);
-    let mut others = Vec::new();
-    for node in cluster.view.ring.walk(own) {
-        if !replicas.contains(&node) && !others.contains(&node) {
-            others.push(node);
-        }
-    }
+    let others = Vec::from_iter(cluster.view.ring.walk(own).filter(|it| !replicas.contains(it)));
     let mut all =
         vec![words::placement(key, &question::nodes(&names_of(replicas.into_iter(), world)))];
     if cluster.policy.uses_stand_ins() && has_faults(story) && !others.is_empty() {

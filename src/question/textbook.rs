@@ -143,23 +143,23 @@ impl Measurement<'_> {
         for write in versions.iter().filter_map(|it| self.solver.ledger.get(it.origin)) {
             let stores =
                 write.stores.iter().filter(|it| nodes.contains(&it.node) && it.event < until);
-            let carriers = Vec::from_iter(stores.map(|it| self.carrier(write.op, it.event)));
-            if !carriers.is_empty() && carriers.iter().all(Option::is_some) {
+            let mut stores = stores.peekable();
+            if stores.peek().is_some() && stores.all(|it| self.is_carried(write.op, it.event)) {
                 return Err(words::CAME_ALONG.to_owned());
             }
         }
         Ok(())
     }
 
-    /// Returns the other put that brought the write `op` along, when a node stored it at `event`.
-    fn carrier(&self, op: OpId, event: u32) -> Option<OpId> {
+    /// Returns true if another put brought the write `op` along, when a node stored it at `event`.
+    fn is_carried(&self, op: OpId, event: u32) -> bool {
         let trace = self.solver.run.whole_trace();
-        let TraceKind::Noted(_, Note::Stored { op: cause, .. }) =
-            &trace.get(place(trace, event))?.kind
+        let Some(TraceKind::Noted(_, Note::Stored { op: Some(cause), .. })) =
+            trace.get(place(trace, event)).map(|it| &it.kind)
         else {
-            return None;
+            return false;
         };
-        cause.filter(|it| *it != op && self.solver.ledger.get(*it).is_some_and(OpRecord::is_write))
+        *cause != op && self.solver.ledger.get(*cause).is_some_and(OpRecord::is_write)
     }
 }
 
