@@ -20,6 +20,7 @@ mod check;
 mod compile;
 mod consistency;
 mod estimate;
+mod evaluator;
 mod keys;
 mod predict;
 mod press;
@@ -39,6 +40,7 @@ pub use answer::{Answer, AnswerForm};
 #[cfg(any(test, not(target_arch = "wasm32")))]
 pub use check::check;
 pub use compile::parse;
+pub(crate) use evaluator::{Conventions, Evaluator, WrongSum};
 pub use predict::{Choice, Prediction};
 pub(crate) use press::Press;
 pub use puzzle::{Judgment, Missing};

@@ -3,6 +3,7 @@
 use super::LessonQuestion;
 use super::consistency::{self, HistoryMeasure};
 use super::estimate::Estimate;
+use super::evaluator::{Conventions, Evaluator};
 use super::keys;
 use super::predict::Prediction;
 use super::text::{listed, quoted};
@@ -12,8 +13,6 @@ use crate::checked::saturate;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::merkle::{Shape, TreeQuestion};
 use crate::dynamo::message::{ExchangeStep, Message, MessageKind, Outcome};
-use crate::dynamo::quorum::plan::Replica;
-use crate::dynamo::version::Record;
 use crate::scenario::format::{
     Clock, FactWord, KeysWord, Millionths, ModelWord, OutcomeWord, QuorumWord, RelationWord,
     TrafficWord, Value,
@@ -149,33 +148,35 @@ impl LessonMeasure {
 
     pub fn of(&self, moment: &ScriptMoment<'_>, began: Beginning) -> Answer {
         let run = moment.observed();
+        let evaluator = Evaluator { world: run.world(), conventions: Conventions::LESSON };
+        let pending = Answer::Outcome(OutcomeWord::Pending);
         match self {
-            Self::Operation(op, fact) => match run.op(*op) {
-                Some(op) => of_operation(run, op, *fact),
-                None => Answer::Outcome(OutcomeWord::Pending),
-            },
-            Self::Node(node, key, fact) => {
-                let record = run.held(key, Replica::own(*node)).map(AsRef::as_ref);
-                of_record(run, record, *fact)
+            Self::Operation(op, fact) => {
+                run.op(*op).map_or(pending, |op| of_operation(evaluator, op, *fact))
             }
-            Self::PreferenceList(key) => nodes(run, &run.primaries(key)),
-            Self::Relation(a, b) => match run.relation(*a, *b) {
-                Some(relation) => Answer::Relation(relation.into()),
-                None => Answer::Outcome(OutcomeWord::Pending),
-            },
+            Self::Node(node, key, FactWord::Clock) => {
+                let copies = evaluator.copies(*node, evaluator.key(key).id);
+                evaluator.clock(copies.first().map(|it| &it.clock))
+            }
+            Self::Node(node, key, _) => evaluator.held(*node, key),
+            Self::PreferenceList(key) => evaluator.nodes(&evaluator.replicas(key)),
+            Self::Relation(a, b) => {
+                let order = run.op(*a).zip(run.op(*b)).and_then(|(a, b)| evaluator.order(a, b));
+                order.map_or(pending, |it| Answer::Relation(it.into()))
+            }
             Self::Messages(op, kind) => {
                 let op = op.map(|op| run.op(op).map_or(OpId(u32::MAX), |op| op.op));
                 Answer::Number(messages(run, op, *kind, began.event))
             }
             Self::Quorum(limit) => {
-                Answer::Number(limit.of(run.world().cluster().policy.quorum).into())
+                evaluator.quorum(*limit).map_or(pending, |it| Answer::Number(it.into()))
             }
             Self::Served(ops) => served(run, ops),
             Self::Compared => compared(run, began.event),
             Self::Consistency(measure) => measure.answer(run),
-            Self::Siblings(key) => Answer::Number(run.live_versions(key)),
+            Self::Siblings(key) => Answer::Number(evaluator.siblings(key)),
             Self::Holders(op) => {
-                Answer::Number(run.op(*op).map_or(0, |op| run.holders(op).len() as u64))
+                Answer::Number(run.op(*op).map_or(0, |op| op.holders(run.world()).len() as u64))
             }
             Self::Verdict(key, fact) => verdict(run, key, *fact),
             Self::Ring(node, copies) => Answer::Part(ring(run, *node, *copies)),
@@ -189,35 +190,17 @@ impl LessonMeasure {
     }
 }
 
-fn of_operation(run: Observed<'_>, op: &OpRecord, fact: FactWord) -> Answer {
+fn of_operation(evaluator: Evaluator<'_>, op: &OpRecord, fact: FactWord) -> Answer {
     match fact {
-        FactWord::Acks => {
-            let holders = op.answered.iter().map(|replica| replica.holder);
-            nodes(run, &holders.collect::<Vec<NodeId>>())
-        }
-        FactWord::Holders => nodes(run, &run.holders(op)),
-        FactWord::Values if op.outcome == Some(Outcome::Ok) => {
-            of_record(run, op.record.as_deref(), fact)
-        }
+        FactWord::Acks => evaluator.nodes(&evaluator.answerers(op)),
+        FactWord::Holders => evaluator.nodes(&op.holders(evaluator.world)),
+        FactWord::Values => evaluator.read(op),
         FactWord::Clock if op.kind != OpKind::Get => {
-            let written = op.written.as_ref().map(|version| run.clock(&version.clock()));
-            Answer::Clock(written.unwrap_or_default())
+            evaluator.clock(op.written.as_ref().map(|it| it.clock()).as_ref())
         }
-        FactWord::Clock => of_record(run, op.record.as_deref(), fact),
+        FactWord::Clock => evaluator.clock(op.record.as_ref().map(|it| &it.clock)),
         _ => Answer::Outcome(op.outcome.into()),
     }
-}
-
-fn of_record(run: Observed<'_>, record: Option<&Record>, fact: FactWord) -> Answer {
-    if fact == FactWord::Clock {
-        return Answer::Clock(record.map(|record| run.clock(&record.clock)).unwrap_or_default());
-    }
-    let values = record.into_iter().flat_map(Record::values).filter_map(Value::of);
-    Answer::Values(values.map(Value::sorted).collect())
-}
-
-fn nodes(run: Observed<'_>, nodes: &[NodeId]) -> Answer {
-    Answer::Nodes(run.names(nodes).into_iter().collect())
 }
 
 /// Counts the messages sent since event `from`, optionally filtered by operation and kind.

@@ -24,13 +24,9 @@ fn plain(values: &[&Stored]) -> Vec<Value> {
     values.iter().filter_map(|it| Value::of(it)).map(Value::sorted).collect()
 }
 
-/// Offers the values that a reader might find. `found` is `None` if the get failed. `written` has the key's values, oldest
+/// Offers the values that a reader might find. `found` is the right answer. `written` has the key's values, oldest
 /// first.
-pub(super) fn of_values(
-    found: Option<Vec<&Stored>>,
-    written: &[&Stored],
-    reader: Reader,
-) -> (Choice, Blank) {
+pub(super) fn of_values(found: Answer, written: &[&Stored], reader: Reader) -> (Choice, Blank) {
     let choice = |values: BTreeSet<Value>| {
         let (is_empty, has_siblings, answer) =
             (values.is_empty(), values.len() > 1, Answer::Values(values));
@@ -41,12 +37,11 @@ pub(super) fn of_values(
         };
         Choice { answer, text }
     };
-    // Students needn't tell a time-out from a refusal.
     let failure = Choice {
         answer: Answer::Outcome(OutcomeWord::Unavailable),
         text: words::GET_FAILS.to_owned(),
     };
-    let found: Option<BTreeSet<Value>> = found.map(|it| plain(&it).into_iter().gather());
+    let found = if let Answer::Values(values) = found { Some(values) } else { None };
     let mut latest = Vec::new();
     for value in plain(written).into_iter().rev() {
         if latest.len() < VALUES_OFFERED && !latest.contains(&value) {

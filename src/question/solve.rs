@@ -4,20 +4,17 @@ use super::choices::{self, Reader};
 use super::measure::{StoryMeasure, Subject};
 use super::scope::{Scope, find_node};
 use super::{Blank, Choice, Solution};
-use crate::check::judge;
 use crate::dynamo::clock::Relation;
-use crate::dynamo::ids::{Key, KeyId, NodeId};
-use crate::dynamo::policy::{Policy, Versioning};
-use crate::dynamo::version::{Record, Version};
-use crate::lesson::Answer;
-use crate::scenario::format::{Clock, QuorumWord};
+use crate::dynamo::ids::{Key, NodeId};
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::version::Version;
+use crate::lesson::{Conventions, Evaluator, WrongSum};
 use crate::sim::command::{Area, Command};
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::story::{PlayedRun, PlayedStory};
 use crate::sim::trace::place;
 use crate::sim::world::World;
-use crate::sort::Gather;
 use crate::text::question as words;
 use std::ops::Range;
 use std::rc::Rc;
@@ -141,22 +138,16 @@ impl<'a> Solver<'a> {
 
 impl Measurement<'_> {
     fn measure(&self, measure: &StoryMeasure) -> Result<Filled, String> {
-        let world = &*self.world;
+        let (world, evaluator) = (&*self.world, self.evaluator());
         Ok(match measure {
             StoryMeasure::Read(get) => {
                 let get = self.finished(get)?;
-                let found = get.record.iter().flat_map(|it| it.values());
-                let values = if get.is_acknowledged() { Some(found.collect()) } else { None };
-                choices::of_values(
-                    values,
-                    &self.writes_to(world.names().key(get.key)),
-                    Reader::Client,
-                )
+                let written = self.writes_to(world.names().key(get.key));
+                choices::of_values(evaluator.read(get), &written, Reader::Client)
             }
             StoryMeasure::Held(node) => {
-                let (node, name) = (find_node(node, world)?, self.key_name()?);
-                let values = self.copies(node, self.key()?.id).flat_map(|it| it.values()).collect();
-                choices::of_values(Some(values), &self.writes_to(name), Reader::Node)
+                let (node, key) = (find_node(node, world)?, self.key_name()?);
+                choices::of_values(evaluator.held(node, key), &self.writes_to(key), Reader::Node)
             }
             StoryMeasure::Success(request) => {
                 let request = self.finished(request)?;
@@ -178,25 +169,22 @@ impl Measurement<'_> {
             StoryMeasure::Order(one, other) => {
                 choices::of_order(self.order(one, other)?, &one.name(), &other.name())
             }
-            StoryMeasure::Siblings => {
-                let whole = judge::whole(world, self.key()?);
-                choices::of_number(whole.map_or(0, |it| it.values().count() as u64))
+            StoryMeasure::Siblings => choices::of_number(evaluator.siblings(self.key_name()?)),
+            StoryMeasure::Quorum(word) => {
+                choices::of_number(evaluator.quorum(*word).map_err(refusal)?.into())
             }
-            StoryMeasure::Quorum(word) => choices::of_number(quorum_number(*word, world)?.into()),
-            StoryMeasure::Overlap => choices::of_overlap(quorums_overlap(world)?),
+            StoryMeasure::Overlap => {
+                choices::of_overlap(evaluator.quorums_overlap().map_err(refusal)?)
+            }
         })
     }
 
-    /// Lists the copies of `key` that `node` stores, as a replica or as a stand-in.
-    pub(super) fn copies(&self, node: NodeId, key: KeyId) -> impl Iterator<Item = &Rc<Record>> {
-        let store = self.world.hosts()[usize::from(node.0)].node.store();
-        let copies = store.own().chain(store.hinted().map(|(_, key, copy)| (key, copy)));
-        copies.filter(move |it| it.0 == key).map(|it| it.1)
+    pub(super) fn evaluator(&self) -> Evaluator<'_> {
+        Evaluator { world: &self.world, conventions: Conventions::STORY }
     }
 
     fn replicas_in(&self, world: &World) -> Result<Vec<NodeId>, String> {
-        let (cluster, key) = (world.cluster(), world.names().key_or_unused(self.key_name()?));
-        Ok(cluster.view.ring.primaries(key, cluster.policy.quorum.n))
+        Ok(Evaluator { world, ..self.evaluator() }.replicas(self.key_name()?))
     }
 
     /// Returns the key's replicas just before the nearest join or leave, and just after it.
@@ -256,11 +244,8 @@ impl Measurement<'_> {
                 own.push(name);
             }
         }
-        let text = words::nodes(&own);
-        (
-            Choice { answer: Answer::Nodes(own.into_iter().gather()), text },
-            Blank::Nodes(self.node_names()),
-        )
+        let right = Choice { answer: self.evaluator().nodes(&nodes), text: words::nodes(&own) };
+        (right, Blank::Nodes(self.node_names()))
     }
 
     /// Lists the nodes' names. A replacement may have its predecessor's name, which is listed once.
@@ -274,12 +259,10 @@ impl Measurement<'_> {
     fn answerers(&self, request: &OpRecord) -> Vec<NodeId> {
         let trace = self.solver.run.whole_trace();
         let so_far = Ledger::of(&trace[..place(trace, self.world.trace_length())]);
-        let answered = so_far.get(request.op).map_or(&[][..], |it| &it.answered);
-        let nodes = self.world.hosts().iter().map(|it| it.node.id());
-        nodes.filter(|node| answered.iter().any(|it| it.holder == *node)).collect()
+        so_far.get(request.op).map(|it| self.evaluator().answerers(it)).unwrap_or_default()
     }
 
-    fn hint_holders(&self, target: NodeId) -> Vec<NodeId> {
+    pub(super) fn hint_holders(&self, target: NodeId) -> Vec<NodeId> {
         let world = &*self.world;
         let picked = self.picked.map(|it| world.names().key_or_unused(it).id);
         let holders = world.hosts().iter().map(|it| &it.node).filter(|node| {
@@ -309,9 +292,6 @@ impl Measurement<'_> {
         {
             return Err(words::has_gap(&subject.name()));
         }
-        let entries = self.world.names().clock(&version.clock());
-        let clock: Clock =
-            entries.into_iter().map(|(actor, counter)| (actor.to_string(), counter)).gather();
         // Every actor in the key's clocks gets a field, so that the fields don't tell which this clock has.
         let (mut actors, key) = (self.node_names(), self.write(subject)?.key);
         let writes = self
@@ -326,7 +306,7 @@ impl Measurement<'_> {
                 actors.push(actor.to_string());
             }
         }
-        let answer = Answer::Clock(clock);
+        let answer = self.evaluator().clock(Some(&version.clock()));
         Ok((Choice { text: answer.to_string(), answer }, Blank::Clock(actors)))
     }
 
@@ -336,8 +316,8 @@ impl Measurement<'_> {
         if key != self.write(other)?.key {
             return Err(words::OTHER_KEYS.to_owned());
         }
-        // Students compare plain vectors, even if the system also keeps dots.
-        let relation = first.clock().relation(&second.clock());
+        let relation = self.evaluator().order(self.write(one)?, self.write(other)?);
+        let relation = relation.ok_or(words::NEEDS_CLOCKS)?;
         let is_truncated = || self.solver.ledger.iter().any(|it| it.key == key && it.is_truncated);
         let is_true = match relation {
             Relation::Before => second.has_seen(first),
@@ -350,34 +330,11 @@ impl Measurement<'_> {
     }
 }
 
-/// Returns the cluster's rules, unless they make the textbook's sums of N, R and W wrong.
-fn plain_counts(world: &World) -> Result<&Policy, String> {
-    let policy = &world.cluster().policy;
-    if policy.has_leaders() {
-        Err(words::HAS_LEADER.to_owned())
-    } else if policy.quorum.centers.ids().count() > 1 || policy.quorum.stored() == 0 {
-        Err(words::NOT_PLAIN_COUNTS.to_owned())
-    } else {
-        Ok(policy)
-    }
-}
-
-fn quorum_number(word: QuorumWord, world: &World) -> Result<u8, String> {
-    let policy = plain_counts(world)?;
-    let is_about_failures = !matches!(word, QuorumWord::SmallestR | QuorumWord::SmallestW);
-    if is_about_failures && policy.uses_stand_ins() {
-        Err(words::NEEDS_STRICT.to_owned())
-    } else {
-        Ok(word.of(policy.quorum))
-    }
-}
-
-fn quorums_overlap(world: &World) -> Result<bool, String> {
-    let policy = plain_counts(world)?;
-    let has_spare_nodes = world.cluster().view.members.len() > policy.quorum.n.into();
-    match policy.quorum.overlap() {
-        0 => Ok(false),
-        _ if has_spare_nodes && policy.uses_stand_ins() => Err(words::MAY_NOT_OVERLAP.to_owned()),
-        _ => Ok(true),
+fn refusal(why: WrongSum) -> &'static str {
+    match why {
+        WrongSum::Leader => words::HAS_LEADER,
+        WrongSum::NotPlainCounts => words::NOT_PLAIN_COUNTS,
+        WrongSum::MoreMayBeDown => words::NEEDS_STRICT,
+        WrongSum::MayNotOverlap => words::MAY_NOT_OVERLAP,
     }
 }

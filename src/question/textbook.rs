@@ -125,7 +125,8 @@ impl Measurement<'_> {
     }
 
     fn check_copy(&self, node: NodeId, key: KeyId) -> Result<(), String> {
-        let held = Vec::from_iter(self.copies(node, key).flat_map(|it| &it.siblings).cloned());
+        let copies = self.evaluator().copies(node, key);
+        let held = Vec::from_iter(copies.iter().flat_map(|it| &it.siblings).cloned());
         self.check_siblings(key, &held)?;
         self.check_not_carried(&held, &[node], self.world.trace_length())
     }

@@ -176,6 +176,11 @@ impl OpRecord {
         self.outcome == Some(Outcome::Ok)
     }
 
+    /// Returns this write's own version in the copy that its reply carried.
+    pub(crate) fn acknowledged_version(&self) -> Option<&Version> {
+        self.record.as_ref()?.siblings.iter().find(|it| it.origin == self.op).map(AsRef::as_ref)
+    }
+
     /// Picks from a node's `notes` the copies that this read's reply is based on, each with the node that sent it.
     pub(crate) fn answers_among<'a>(
         &self,

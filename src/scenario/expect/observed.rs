@@ -1,14 +1,13 @@
 //! The read-only view of a run that expectations use.
 
 use crate::check::{Verdict, judge};
-use crate::dynamo::clock::{Relation, VectorClock};
+use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{Key, NodeId, OpId};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::limits::{CHOICES_MAX, TRIAL_STEPS_MAX};
 use crate::scenario::error::Problem;
-use crate::scenario::expect::verify::relation;
 use crate::scenario::expect::{OpIndex, Subject, Watches};
 use crate::scenario::format::Clock;
 use crate::sim::history::History;
@@ -77,11 +76,6 @@ impl<'a> Observed<'a> {
 
     pub fn history(self) -> &'a History {
         self.history
-    }
-
-    /// Returns the causal order of two writes, if both created a version.
-    pub fn relation(self, a: OpIndex, b: OpIndex) -> Option<Relation> {
-        relation(self, Subject::Scripted(a), Subject::Scripted(b))
     }
 
     /// Counts one more attempt to match an `as` name to an operation. Returns false once there have been more than

@@ -11,7 +11,7 @@ use crate::dynamo::clock::Relation;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::plan::Replica;
-use crate::dynamo::version::{Record, Version};
+use crate::dynamo::version::Record;
 use crate::limits::CHOICES_MAX;
 use crate::scenario::format::{Amount, Bounds, OutcomeWord, RelationWord, Value};
 use crate::scenario::play;
@@ -213,16 +213,9 @@ fn verdict(run: Observed<'_>, key: &str, claim: &VerdictClaim, comparison: &mut 
 }
 
 /// Returns the causal order of two writes' versions.
-pub(super) fn relation(run: Observed<'_>, a: Subject, b: Subject) -> Option<Relation> {
-    let (a, b) = (written_version(run, a)?, written_version(run, b)?);
+fn relation(run: Observed<'_>, a: Subject, b: Subject) -> Option<Relation> {
+    let (a, b) = (run.meant(a)?.acknowledged_version()?, run.meant(b)?.acknowledged_version()?);
     a.relation(b, run.world().cluster().policy.versioning)
-}
-
-fn written_version(run: Observed<'_>, op: Subject) -> Option<&Version> {
-    let op = run.meant(op)?;
-    let record = op.record.as_ref()?;
-    let version = record.siblings.iter().find(|version| version.origin == op.op)?;
-    Some(version.as_ref())
 }
 
 fn sorted(mut names: Vec<String>) -> Vec<String> {
