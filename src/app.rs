@@ -119,6 +119,8 @@ pub enum Request {
     Exports(ExportPreview),
     /// Shows the HTML that embeds the link with this fragment.
     ShowEmbed(String),
+    /// Shows a problem's key, and offers the link with this fragment.
+    ShowProblem(String, Vec<homework::KeyRow>),
     SaveFile {
         name: String,
         text: String,

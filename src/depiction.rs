@@ -27,6 +27,7 @@ mod pad;
 mod panels;
 mod partition;
 mod pieces;
+mod placed_ring;
 mod places;
 mod practice;
 mod repair;
@@ -71,6 +72,7 @@ pub use partition::*;
 pub(crate) use pieces::{
     NodeLook, OTHER_REQUESTS_ROW, Piece, PowerButton, QuorumResult, StagePieces, Subject, Unheard,
 };
+pub(crate) use placed_ring::{PlacedRing, Sketch};
 pub use places::{Place, PlaceAction, PlaceButton, Places};
 pub use practice::{PracticeCard, PracticeKind, Withheld};
 pub use repair::{RepairChoice, ShownTrees, TreeFound, TreePlace};

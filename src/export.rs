@@ -11,6 +11,7 @@ mod picture;
 mod png;
 mod qr;
 mod series;
+mod sketch;
 mod stage;
 mod svg;
 mod timeline;
@@ -28,6 +29,7 @@ pub use qr::{QrPicture, qr};
 pub(crate) use series::{
     Encoded, ExportedStep, Rasterizer, Recording, Refusal, Series, SeriesKind,
 };
+pub(crate) use sketch::sketch;
 pub(crate) use stage::{Part, SlideStyle};
 pub use svg::embed_code;
 pub(crate) use zip::{CRC, pack as pack_zip};

@@ -11,6 +11,7 @@ pub(crate) mod library;
 pub(crate) mod marking;
 pub(crate) mod practice;
 pub(crate) mod problem;
+mod reasons;
 pub(crate) mod receipt;
 pub(crate) mod revisions;
 mod roster;

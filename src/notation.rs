@@ -22,7 +22,9 @@ mod typed;
 
 pub(crate) use labeled::with_words;
 pub(crate) use migrate::{migrated, migrated_scenario, with_same_run};
-pub(crate) use print::{Ending, line_of, print, setup_lines};
+pub(crate) use print::{
+    Ending, SetupPart, SetupTopic, line_of, print, setup_lines, setup_parts, with_start,
+};
 pub(crate) use results::{LineResult, StoryResults, skip_reasons};
 pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students, is_private};
 

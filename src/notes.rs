@@ -19,6 +19,7 @@ pub(crate) use {
 pub(crate) use figures::FigureZip;
 
 use crate::export::FigureWidth;
+use crate::homework::problem::KeyRow;
 use crate::limits::{NOTES_BYTES_MAX, NOTES_STORIES_MAX};
 use crate::load::outline::{Block, Outline};
 use crate::load::{self, TypedWords};
@@ -48,6 +49,7 @@ pub(crate) struct NotedStory {
     /// The story as a scenario file, which keeps `text`.
     pub file: String,
     pub has_answers: bool,
+    pub key: Vec<KeyRow>,
     /// Its picture's file name, without an extension. No other story has the same.
     stem: String,
     block: Block,
@@ -131,6 +133,7 @@ impl NotedStory {
             text: story.text.clone(),
             file: story.json(TypedWords::Kept),
             has_answers: !review.questions.is_empty(),
+            key: KeyRow::all(&story, &review),
             stem: stems.pick(&[own, caption.unwrap_or_default(), &block.heading]),
             figure: treatment
                 .figure_width

@@ -34,6 +34,7 @@ mod partition;
 mod path;
 mod picture;
 mod pieces;
+pub(crate) mod placed_ring;
 mod ranges;
 mod request;
 mod ring;

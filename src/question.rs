@@ -13,6 +13,7 @@ mod readings;
 mod scope;
 mod solve;
 mod textbook;
+mod why;
 
 pub(crate) use assumptions::{Assumptions, CatchUp};
 pub(crate) use fairness::shows_replicas;

@@ -17,6 +17,7 @@ pub(crate) use crate::homework::assignment::Assignment;
 pub(crate) use crate::homework::gradebook::{Choices, Filled, Gradebook, Scale};
 pub(crate) use crate::homework::inbox::Submission;
 pub(crate) use crate::homework::marking::{MarkedPart, MarkedRow, Marking, Origin};
+pub(crate) use crate::homework::problem::KeyRow;
 pub(crate) use crate::homework::work::Binder;
 pub(crate) use crate::limits::{PACKED_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
 pub(crate) use crate::link::TeachingPage;
@@ -27,7 +28,11 @@ pub(super) use received::hand_in_link;
 pub(crate) use state::{Grading, Paper, PaperQuestion, Sheet};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
-    crate::homework::{entry, gradebook::Refusal, problem::KeyRow, statement::Given},
+    crate::homework::{
+        entry,
+        gradebook::Refusal,
+        statement::{Given, StatedSetup},
+    },
     crate::lesson::Answer,
     crate::question::Blank,
 };

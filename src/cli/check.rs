@@ -3,8 +3,8 @@
 use super::source::{Source, Why};
 use super::{CommandOutput, FAULT};
 use crate::export::FigureWidth;
-use crate::homework::problem::{KeyRow, StoryProblem};
-use crate::load::{self, Input};
+use crate::homework::problem::KeyRow;
+use crate::load::{self, Input, LoadedStory};
 use crate::notes::Notes;
 use crate::scenario::{Problem, ProblemKind};
 use crate::text::page::problem;
@@ -74,15 +74,16 @@ pub(super) fn check(files: &[String], options: Options) -> CommandOutput {
 fn check_one(argument: &str, Options { answers, seed, .. }: Options) -> FileReport {
     let read = Source::read_text(argument).and_then(|source| {
         if source.is_notes() {
-            return Ok((problems_of_notes(&source.text), source));
+            let (problems, keys) = check_notes(&source.text);
+            return Ok((problems, Some(keys), source));
         }
         let source = source.one_run()?;
-        Ok((source.problems(seed), source))
+        Ok((source.problems(seed), None, source))
     });
     match read {
-        Ok((problems, source)) => {
+        Ok((problems, keys, source)) => {
             let is_sound = problems.iter().all(|it| it.kind() != ProblemKind::Error);
-            let keys = if answers && is_sound { Some(keys_of(&source)) } else { None };
+            let keys = (answers && is_sound).then(|| keys.unwrap_or_else(|| key_of_run(&source)));
             let left_out = source.link.into_iter().flat_map(|read| read.link.left_out);
             let left_out =
                 left_out.map(|part| FoundProblem::whole(false, program::left_out(&part)));
@@ -102,27 +103,27 @@ fn check_one(argument: &str, Options { answers, seed, .. }: Options) -> FileRepo
     }
 }
 
-/// Returns the key of each story with an `Answer:` in `source`, which has no errors.
-fn keys_of(source: &Source) -> Vec<StoryKey> {
-    let key = |title: &str, text: &str| {
-        let problem = StoryProblem::read(text).ok()?;
-        let title =
-            problem::title(if title.is_empty() { &problem.title } else { title }).to_owned();
-        Some(StoryKey { title, questions: problem.key_rows() })
+/// Returns the key of the run in `source`, if that's a story with an `Answer:` and without mistakes.
+fn key_of_run(source: &Source) -> Vec<StoryKey> {
+    let key = |story: &LoadedStory| {
+        let review = story.review(false);
+        let is_sound = story.check().is_ok() && story.reading.faults(&review).is_empty();
+        StoryKey::of(story.reading.scenario.title(), KeyRow::all(story, &review))
+            .filter(|_| is_sound)
     };
-    if source.is_notes() {
-        let stories = Notes::read(&source.text).into_iter().flat_map(|it| it.stories);
-        return stories.filter_map(|it| key(&it.title, &it.text)).collect();
-    }
-    let text = match &source.input {
-        Input::Story(story) => Some(story.text.clone()),
-        Input::Scenario(Ok(scenario)) => load::story_in(scenario),
+    Vec::from_iter(match &source.input {
+        Input::Story(story) => key(story),
+        Input::Scenario(Ok(file)) => load::story_in(file).and_then(|it| key(&load::story(&it))),
         _ => None,
-    };
-    text.and_then(|it| key("", &it)).into_iter().collect()
+    })
 }
 
 impl StoryKey {
+    /// Returns `None` for a story without an `Answer:`.
+    fn of(title: &str, questions: Vec<KeyRow>) -> Option<Self> {
+        (!questions.is_empty()).then(|| Self { title: problem::title(title).to_owned(), questions })
+    }
+
     fn printed(&self) -> String {
         let row = |(number, KeyRow { question, moment, answer }): (usize, &KeyRow)| {
             format!("  {number}. {question}\n     {} {answer}\n", problem::answered(moment))
@@ -131,16 +132,16 @@ impl StoryKey {
     }
 }
 
-/// Lists the errors of course notes, or else their warnings. A figure that doesn't fit is a warning, since `--width` may help.
-fn problems_of_notes(text: &str) -> Vec<Problem> {
+/// Lists the errors of course notes, or else their warnings and their keys. A figure that doesn't fit is a warning, since `--width` may help.
+fn check_notes(text: &str) -> (Vec<Problem>, Vec<StoryKey>) {
     let notes = match Notes::illustrate(text, FigureWidth::default()) {
         Ok(notes) => notes,
-        Err(errors) => return errors,
+        Err(errors) => return (errors, Vec::new()),
     };
     let warning = |it: &Problem| Problem::on_line(ProblemKind::Warning, it.line(), it.sentence());
     let mut all = Vec::from_iter(notes.warnings.iter().chain(notes.crowded_figures()).map(warning));
     all.sort_by_key(Problem::line);
-    all
+    (all, notes.stories.into_iter().filter_map(|it| StoryKey::of(&it.title, it.key)).collect())
 }
 
 impl FoundProblem {

@@ -1,7 +1,7 @@
 //! Draws the stage: partitions, ring, links, messages and cards.
 
 mod caption;
-mod roles;
+pub(super) mod roles;
 
 use super::palette::Palette;
 use super::picture::label;

@@ -1,17 +1,19 @@
 //! A story with answers, as an exam question: a statement and its questions, without a stage.
 
 use super::assignment::digest;
-use super::statement::{Given, Notated, Statement};
+use super::reasons::reasons;
+use super::statement::{self, Given, StatedSetup, Statement};
 use crate::depiction::ReviewRow;
 use crate::lesson::Answer;
 use crate::link::{self, TeachingPage};
 use crate::load::{self, LoadedStory};
-use crate::notation::{self, Ending};
+use crate::notation::{self, Ending, SetupPart};
 use crate::question::{Blank, Moment, Review, Solution};
 use crate::scenario::{Edition, LineLabel, Problem, TeacherLine, json};
-use crate::text::page::problem as words;
+use crate::text::page::{self, problem as words};
 use crate::text::question;
 use serde::{Deserialize, Serialize};
+use std::cell::OnceCell;
 use std::ops::Range;
 
 #[derive(Debug)]
@@ -23,8 +25,16 @@ pub(crate) struct StoryProblem {
     pub questions: Vec<Posed>,
     /// The digest of the setup, the steps and the marked questions. Other words don't change it.
     identity: String,
-    statement: Statement,
     lines: Vec<TeacherLine>,
+    /// The story as it was read. A run is too large to keep, so the statement and the reasons play it again.
+    source: String,
+    review: Review,
+    setup: Vec<SetupPart>,
+    /// The steps, as students read them.
+    steps: Vec<String>,
+    /// These two take many replays, and marking needs neither.
+    statement: OnceCell<Statement>,
+    reasons: OnceCell<Vec<Option<String>>>,
 }
 
 /// A question that is marked.
@@ -98,21 +108,17 @@ impl StoryProblem {
         if !faults.is_empty() {
             return Err(faults);
         }
-        Ok(Self::of(story, &review))
+        Ok(Self::of(story, review))
     }
 
-    fn of(story: &LoadedStory, review: &Review) -> Self {
+    fn of(story: &LoadedStory, review: Review) -> Self {
         let LoadedStory { text, reading, run } = story;
-        let (lines, notated) = (reading.scenario.lines(), Notated::of(story));
+        let lines = reading.scenario.lines();
+        let setup = notation::setup_parts(&reading.scenario, &run.history, &run.played);
         let posed = review.questions.iter().filter_map(|it| {
             let (asks, solution) = (lines[it.ask].text.clone(), it.solution.clone().ok()?);
             Some(Posed { asks, solution, line: it.ask, steps: it.steps.clone() })
         });
-        let questions = review.questions.iter().map(|it| {
-            let (asks, measures) = (&lines[it.ask].text, Moment::split(&lines[it.answer].text).0);
-            format!("{} {} {asks} {measures}", it.steps.start, it.steps.end)
-        });
-        let given = notated.settings.iter().chain(&notated.other_setup).chain(&notated.steps);
         Self {
             title: reading.scenario.title().to_owned(),
             // Some remarks are comments without a #, and only printing drops those.
@@ -123,10 +129,25 @@ impl StoryProblem {
                     .text
             }),
             questions: posed.collect(),
-            identity: digest(&Vec::from_iter(given.cloned().chain(questions)).join("\n")),
-            statement: Statement::of(story, review, notated),
+            identity: identity(story, &setup, &review),
             lines: lines.to_vec(),
+            source: text.clone(),
+            review,
+            setup,
+            steps: statement::step_texts(story),
+            statement: OnceCell::new(),
+            reasons: OnceCell::new(),
         }
+    }
+
+    fn statement(&self) -> &Statement {
+        let story = || load::story(&self.source);
+        self.statement.get_or_init(|| Statement::of(&story(), &self.review, &self.setup))
+    }
+
+    /// Returns the lead sentence of **Why?** for each question, where that explains the answer. Only a solution may show it.
+    pub fn reasons(&self) -> &[Option<String>] {
+        self.reasons.get_or_init(|| reasons(load::story(&self.source), &self.review))
     }
 
     pub fn key(&self) -> String {
@@ -134,12 +155,7 @@ impl StoryProblem {
     }
 
     pub fn key_rows(&self) -> Vec<KeyRow> {
-        let row = |it: &Posed| KeyRow {
-            question: it.asks.clone(),
-            moment: self.statement.moment(it.steps.end),
-            answer: it.solution.right.text.clone(),
-        };
-        self.questions.iter().map(row).collect()
+        KeyRow::of_lines(&self.lines, &self.steps, &self.review)
     }
 
     /// Names each question that would be refused or answered differently if it were typed today. `stored` is the text of the
@@ -158,15 +174,15 @@ impl StoryProblem {
         (1..).zip(both).filter_map(doubt).collect()
     }
 
-    /// Returns the setup's lines on a screen that shows the question at index `at`, or else the results.
-    pub fn setup_on_screen(&self, at: Option<usize>) -> Vec<String> {
+    /// Returns the setup on a screen that shows the question at index `at`, or else the results.
+    pub fn setup_on_screen(&self, at: Option<usize>) -> StatedSetup {
         let coming = self.solutions(at.unwrap_or(self.questions.len()));
-        self.statement.setup(&coming, &coming[..coming.len().min(1)])
+        self.statement().setup(&coming, &coming[..coming.len().min(1)])
     }
 
-    pub fn setup_on_paper(&self) -> Vec<String> {
+    pub fn setup_on_paper(&self) -> StatedSetup {
         let all = self.solutions(0);
-        self.statement.setup(&all, &all)
+        self.statement().setup(&all, &all)
     }
 
     fn solutions(&self, first: usize) -> Vec<&Solution> {
@@ -202,7 +218,7 @@ impl StoryProblem {
             let steps = marked.map_or_else(|| self.steps_of_open(index), |it| it.1.steps.clone());
             let mut given = self.given(printed..steps.end, &steps, std::mem::take(&mut spoken));
             if marked.is_some() && steps.end < printed {
-                given.push(Given::Say(words::go_back(&self.statement.moment(steps.end))));
+                given.push(Given::Say(words::go_back(&moment(&self.steps, steps.end))));
             }
             printed = printed.max(steps.end);
             let marked = marked.map(|(number, it)| (number, &it.solution));
@@ -218,7 +234,7 @@ impl StoryProblem {
     /// Returns the steps that go above the open question at index `line`. Only the last question has any of its own,
     /// because they may belong to the next.
     fn steps_of_open(&self, line: usize) -> Range<usize> {
-        let (later, count) = (&self.lines[line + 1..], self.statement.step_count());
+        let (later, count) = (&self.lines[line + 1..], self.steps.len());
         let start = self.lines[line].after.min(count);
         if later.iter().any(|it| it.label == LineLabel::Ask) {
             return start..start;
@@ -246,10 +262,49 @@ impl StoryProblem {
             while let Some((_, line)) = spoken.next_if(|it| it.0 <= step) {
                 all.push(line);
             }
-            all.extend(self.statement.step(step, asked));
+            all.extend(self.statement().step(step, asked));
         }
         all.extend(spoken.map(|it| it.1));
         all
+    }
+}
+
+/// Returns the digest of a story's setup, steps and marked questions. Stored assignments and hand-ins have it, so it must
+/// never change.
+fn identity(story: &LoadedStory, setup: &[SetupPart], review: &Review) -> String {
+    let (setup, lines) = (notation::setup_lines(setup), story.reading.scenario.lines());
+    let mut all = Vec::from_iter(setup[0].split(", ").map(str::to_owned));
+    all.retain(|it| it != "boundary = own");
+    let mode = story.reading.story.setup.policy.effective_mode();
+    all.extend(mode.map(|it| page::quorum_mode(it).to_owned()).filter(|it| !all.contains(it)));
+    all.extend(setup.into_iter().skip(1).chain(statement::notated_steps(story)));
+    all.extend(review.questions.iter().map(|it| {
+        let (asks, measures) = (&lines[it.ask].text, Moment::split(&lines[it.answer].text).0);
+        format!("{} {} {asks} {measures}", it.steps.start, it.steps.end)
+    }));
+    digest(&all.join("\n"))
+}
+
+/// Names the moment at which the first `played` of `steps` are over.
+fn moment(steps: &[String], played: usize) -> String {
+    words::moment(played.checked_sub(1).map(|at| (played, &*steps[at])))
+}
+
+impl KeyRow {
+    /// Returns the key of `story`, whose answers `review` has. This plays nothing.
+    pub fn all(story: &LoadedStory, review: &Review) -> Vec<Self> {
+        Self::of_lines(story.reading.scenario.lines(), &statement::step_texts(story), review)
+    }
+
+    fn of_lines(lines: &[TeacherLine], steps: &[String], review: &Review) -> Vec<Self> {
+        let rows = review.questions.iter().filter_map(|it| {
+            Some(Self {
+                question: lines[it.ask].text.clone(),
+                moment: moment(steps, it.steps.end),
+                answer: it.solution.as_ref().ok()?.right.text.clone(),
+            })
+        });
+        rows.collect()
     }
 }
 

@@ -1,37 +1,37 @@
 //! What students are told of a story: its setup, its steps without their results, and all else that an answer depends on.
 
+mod settings;
+
+use crate::depiction::PlacedRing;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
-use crate::dynamo::ring::given::GivenRing;
 use crate::load::LoadedStory;
-use crate::notation;
-use crate::question::{
-    Assumptions, CatchUp, Review, Solution, Solver, StoryMeasure, shows_replicas,
-};
-use crate::scenario::format::QuorumWord;
+use crate::notation::{self, SetupPart, SetupTopic};
+use crate::projection::placed_ring::placed_ring;
+use crate::question::{Assumptions, Review, Solution, Solver, StoryMeasure, shows_replicas};
 use crate::sim::command::{Area, Command};
 use crate::sim::story::{PlayedRun, RecordedStep, Story};
 use crate::sim::world::World;
-use crate::text::page::{self, problem as words};
-use crate::text::{self, question};
+use crate::text::page::statement as words;
+use crate::text::question;
+use settings::Settings;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A story's setup and steps, as its notation prints them. They identify a problem.
-pub(super) struct Notated {
-    /// The settings, as in a story's first line.
-    pub settings: Vec<String>,
-    /// The setup's other lines, such as those of the ring.
-    pub other_setup: Vec<String>,
-    pub steps: Vec<String>,
-}
-
 #[derive(Debug)]
 pub(super) struct Statement {
-    settings: Vec<String>,
-    /// The ring, the setup's other lines, and the rules that an answer depends on.
-    other_setup: Vec<String>,
+    settings: Settings,
+    ring: Option<Rc<PlacedRing>>,
+    /// Where the keys are, and the rules that an answer depends on.
+    facts: Vec<String>,
     steps: Vec<StatedStep>,
+}
+
+/// What students read before the first step.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct StatedSetup {
+    pub sentences: Vec<String>,
+    pub ring: Option<Rc<PlacedRing>>,
 }
 
 #[derive(Debug)]
@@ -58,62 +58,50 @@ pub(crate) enum Given {
     OpenQuestion(String),
 }
 
-impl Notated {
-    pub fn of(LoadedStory { reading, run, .. }: &LoadedStory) -> Self {
-        let mut other_setup = notation::setup_lines(&reading.scenario, &run.history, &run.played);
-        let mut settings = Vec::from_iter(other_setup.remove(0).split(", ").map(str::to_owned));
-        // A ring exercise has this rule anyway.
-        settings.retain(|it| it != "boundary = own");
-        // Students can't be expected to know a system's default.
-        let mode =
-            reading.story.setup.policy.effective_mode().map(|it| page::quorum_mode(it).to_owned());
-        settings.extend(mode.filter(|mode| !settings.contains(mode)));
-        let names_keys = keys(&reading.story).iter().any(|it| ***it != *reading.values.usual_key());
-        let steps = reading.story.steps().iter().map(|it| notation::line_of(it, names_keys));
-        Self { settings, other_setup, steps: steps.collect() }
-    }
-}
-
 impl Statement {
-    /// `review` has the answers of `story`, and `notated` its lines.
-    pub fn of(story: &LoadedStory, review: &Review, notated: Notated) -> Self {
-        let (run, solver) = (&story.run, Solver::of(&story.run));
-        let usual = notation::read(&notated.settings[0]).story.setup.policy;
-        let assumptions = solver.assumptions(review, story.reading.scenario.lines(), &usual);
+    /// Plays `story` about nine times, to find what its answers in `review` depend on. `parts` is its printed setup.
+    pub fn of(story: &LoadedStory, review: &Review, parts: &[SetupPart]) -> Self {
+        let (run, solver, lines) =
+            (&story.run, Solver::of(&story.run), story.reading.scenario.lines());
+        let system = parts.iter().find(|it| it.0 == SetupTopic::System).map_or("", |it| &it.1);
+        let usual = notation::read(system).story.setup.policy;
+        let assumptions = solver.assumptions(review, lines, &usual);
         let solutions = Vec::from_iter(review.questions.iter().flat_map(|it| &it.solution));
         let mut unasked = keys(&run.played.story);
         unasked.retain(|key| solutions.iter().all(|it| it.ring_key.as_ref() != Some(key)));
         let placements = |world: &World| {
             Vec::from_iter(unasked.iter().flat_map(|key| placement(&run.played.story, world, key)))
         };
-        let mut other_setup = first_setup(run, notated.other_setup);
-        other_setup.extend(placements(run.history.beginning()));
-        other_setup.extend(rules(run, &assumptions, &solutions));
-        let steps = run.played.story.steps().iter().zip(notated.steps).enumerate();
+        let mut facts = placements(run.history.beginning());
+        facts.extend(rules(run, &assumptions, &solutions));
+        let steps = run.played.story.steps().iter().zip(step_texts(story)).enumerate();
         let steps = steps.map(|(at, (step, text))| StatedStep {
             above: if assumptions.needs_suspicions { suspicions(&solver, at) } else { None },
-            text: with_positions(text, step, run.played.story.setup.positions.given_ring()),
+            text,
             below: if step.command.changes_members() {
                 placements(&solver.world_after(at + 1))
             } else {
                 Vec::new()
             },
         });
-        Self { settings: notated.settings, other_setup, steps: steps.collect() }
+        let setup = &run.played.story.setup;
+        let ring = setup.positions.numbered_ring().map(|it| placed_ring(it, &setup.names.nodes));
+        Self {
+            settings: Settings::of(story, parts, &solutions, &usual),
+            ring: ring.map(Rc::new),
+            facts,
+            steps: steps.collect(),
+        }
     }
 
-    /// Returns the setup's lines. They omit an R or W that one of `coming` asks for, unless one of `shown` needs it.
-    pub fn setup(&self, coming: &[&Solution], shown: &[&Solution]) -> Vec<String> {
-        let hides = |word| {
+    /// Returns the setup. It omits an R or W that one of `coming` asks for, unless one of `shown` needs it.
+    pub fn setup(&self, coming: &[&Solution], shown: &[&Solution]) -> StatedSetup {
+        let mut sentences = self.settings.sentences(&|word| {
             coming.iter().any(|it| it.measure == StoryMeasure::Quorum(word))
                 && !shown.iter().any(|it| it.measure.may_need(word))
-        };
-        let is_shown = |setting: &&String| {
-            !(setting.starts_with("R = ") && hides(QuorumWord::SmallestR)
-                || setting.starts_with("W = ") && hides(QuorumWord::SmallestW))
-        };
-        let settings = Vec::from_iter(self.settings.iter().filter(is_shown).cloned()).join(", ");
-        [settings].into_iter().chain(self.other_setup.iter().cloned()).collect()
+        });
+        sentences.extend(self.facts.iter().cloned());
+        StatedSetup { sentences, ring: self.ring.clone() }
     }
 
     /// Returns the lines of the step at index `at`. `asked` has the steps of the question at hand.
@@ -124,15 +112,37 @@ impl Statement {
         all.extend(below.iter().cloned().map(Given::Say));
         all
     }
+}
 
-    pub fn step_count(&self) -> usize {
-        self.steps.len()
-    }
+/// Returns the story's steps as its notation prints them.
+pub(super) fn notated_steps(LoadedStory { reading, .. }: &LoadedStory) -> Vec<String> {
+    let names_keys = keys(&reading.story).iter().any(|it| ***it != *reading.values.usual_key());
+    reading.story.steps().iter().map(|it| notation::line_of(it, names_keys)).collect()
+}
 
-    /// Names the moment at which `steps` steps have played.
-    pub fn moment(&self, steps: usize) -> String {
-        words::moment(steps.checked_sub(1).map(|at| (steps, &*self.steps[at].text)))
-    }
+/// Returns the story's steps as students read them.
+pub(super) fn step_texts(story: &LoadedStory) -> Vec<String> {
+    let story_of_run = &story.run.played.story;
+    let steps = story_of_run.steps().iter().zip(notated_steps(story));
+    steps.map(|(step, notated)| change_of_members(step, story_of_run).unwrap_or(notated)).collect()
+}
+
+/// Words a join or a leave. A node that joins gets its positions here, because the ring's picture doesn't have it.
+fn change_of_members(step: &RecordedStep, story: &Story) -> Option<String> {
+    let tokens = |name: &Rc<str>| {
+        Some(&story.setup.positions.given_ring()?.tokens.iter().find(|it| it.0 == *name)?.1[..])
+    };
+    let text = match &*step.command {
+        Command::Join(names) => {
+            words::joins(&Vec::from_iter(names.iter().map(|it| (&**it, tokens(it)))))
+        }
+        Command::Leave(nodes) => {
+            let names = nodes.iter().map(|it| step.origin.names.node(*it).to_string());
+            words::leaves(&Vec::from_iter(names))
+        }
+        _ => return None,
+    };
+    Some(notation::with_start(step, &text))
 }
 
 /// Lists the keys of the story's requests.
@@ -146,43 +156,6 @@ fn keys(story: &Story) -> Vec<&Rc<str>> {
     keys
 }
 
-/// Returns the setup's `lines` for a student: the ring with its first nodes, then its keys, then the rest. The steps name
-/// the clients, and the nodes that join later.
-fn first_setup(run: &PlayedRun, mut lines: Vec<String>) -> Vec<String> {
-    let setup = &run.played.story.setup;
-    let mut take =
-        |fits: &dyn Fn(&str) -> bool| Vec::from_iter(lines.extract_if(.., |it| fits(it)));
-    take(&|line| line == text::notation::clients(&setup.names.clients));
-    let (mut range, mut nodes) = (Vec::new(), Vec::new());
-    if let Some(ring) = setup.positions.given_ring() {
-        range = take(&|line| line == text::notation::ring(ring.from, ring.to));
-        for (name, tokens) in &ring.tokens {
-            let own = take(&|line| line == text::notation::positions(name, tokens));
-            nodes.extend(own.into_iter().filter(|_| setup.names.nodes.contains(name)));
-        }
-    }
-    let endings = setup.positions.keys().iter().map(|it| text::notation::positions("", &[it.1]));
-    let endings = Vec::from_iter(endings);
-    let keys = take(&|line| endings.iter().any(|it| line.ends_with(it)));
-    let ring = [range, nodes, keys].into_iter().filter(|it| !it.is_empty());
-    ring.map(|it| it.join(", ")).chain(lines).collect()
-}
-
-/// Adds to the `text` of a step that adds nodes where they go.
-fn with_positions(text: String, step: &RecordedStep, ring: Option<&Rc<GivenRing>>) -> String {
-    let (Command::Join(names), Some(ring)) = (&*step.command, ring) else { return text };
-    let placed = Vec::from_iter(ring.tokens.iter().filter(|it| names.contains(&it.0)));
-    match (&names[..], &placed[..]) {
-        (_, []) => text,
-        ([_], [(_, tokens)]) => text::notation::positions(&text, tokens),
-        _ => {
-            let places =
-                placed.iter().map(|(name, tokens)| text::notation::positions(name, tokens));
-            words::with_places(&text, &Vec::from_iter(places))
-        }
-    }
-}
-
 fn names_of(nodes: impl Iterator<Item = NodeId>, world: &World) -> Vec<String> {
     nodes.map(|it| world.names().node(it).to_string()).collect()
 }
@@ -193,12 +166,24 @@ fn placement(story: &Story, world: &World, key: &str) -> Vec<String> {
         return Vec::new();
     }
     let (cluster, own) = (world.cluster(), world.names().key_or_unused(key));
-    let replicas = cluster.view.ring.primaries(own, cluster.policy.quorum.n);
-    let others = Vec::from_iter(cluster.view.ring.walk(own).filter(|it| !replicas.contains(it)));
-    let mut all =
-        vec![words::placement(key, &question::nodes(&names_of(replicas.into_iter(), world)))];
-    if cluster.policy.uses_stand_ins() && has_faults(story) && !others.is_empty() {
+    let (ring, n) = (&cluster.view.ring, cluster.policy.quorum.n);
+    let replicas = names_of(ring.primaries(own, n).into_iter(), world);
+    let mut all = vec![words::placement(key, &question::nodes(&replicas))];
+    let repeats = cluster.policy.stand_ins().filter(|_| has_faults(story));
+    let others = repeats.map(|it| needed_stand_ins(ring.stand_ins(own, n, it), n));
+    if let Some(others) = others.filter(|it| !it.is_empty()) {
         all.push(words::next_on_ring(&names_of(others.into_iter(), world)));
+    }
+    all
+}
+
+/// Cuts off the `candidates` that no request can reach. A node may be among them many times, but stands in at most `n` times.
+fn needed_stand_ins(candidates: impl Iterator<Item = NodeId>, n: u8) -> Vec<NodeId> {
+    let mut all = Vec::new();
+    for node in candidates {
+        if all.iter().filter(|it| **it == node).count() < n.into() {
+            all.push(node);
+        }
     }
     all
 }
@@ -213,12 +198,8 @@ fn has_faults(story: &Story) -> bool {
 /// Words the rules that the answers in `solutions` depend on.
 fn rules(run: &PlayedRun, assumptions: &Assumptions, solutions: &[&Solution]) -> Vec<String> {
     let policy = &run.played.story.setup.policy;
-    let rule = |repair: &CatchUp| match repair {
-        CatchUp::HintedHandoff => words::hinted_handoff(repair.is_on(policy)).to_owned(),
-        CatchUp::ReadRepair => words::read_repair(repair.is_on(policy)).to_owned(),
-        CatchUp::AntiEntropy => words::anti_entropy(policy.anti_entropy),
-    };
-    let mut all = Vec::from_iter(assumptions.repairs.iter().map(rule));
+    let mut all =
+        Vec::from_iter(assumptions.repairs.iter().map(|it| settings::repair(*it, policy)));
     let asks = |fits: fn(&StoryMeasure) -> bool| solutions.iter().any(|it| fits(&it.measure));
     let has_failed_put =
         run.ledger().iter().any(|it| it.is_write() && it.outcome == Some(Outcome::Unknown));

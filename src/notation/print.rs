@@ -5,6 +5,7 @@ mod changed_setup;
 mod head;
 mod reprint;
 
+pub(crate) use head::{SetupPart, SetupTopic, setup_lines};
 pub(super) use reprint::{TimedActions, reprint};
 
 use super::steps::is_for_story;
@@ -97,7 +98,12 @@ fn started(start: &Start, line: &str) -> String {
 /// Formats a typed step as one line, to show how it was understood.
 pub(crate) fn line_of(step: &RecordedStep, names_keys: bool) -> String {
     let line = Context { names_keys, ..Context::of_origin(step) }.line(&step.command);
-    started(&step.start, &line.text()).trim_start().to_owned()
+    with_start(step, &line.text())
+}
+
+/// Puts the words that say when `step` starts before `text`.
+pub(crate) fn with_start(step: &RecordedStep, text: &str) -> String {
+    started(&step.start, text).trim_start().to_owned()
 }
 
 /// Prints the setup and steps of `run` as text. `scenario` provides the setup.
@@ -110,23 +116,22 @@ pub(crate) fn print(
     print_with_steps(scenario, run, played, ending).0
 }
 
-/// Prints the setup of `run`, without the title, the view and the caption. The first line has the settings.
-pub(crate) fn setup_lines(scenario: &Scenario, run: &History, played: &PlayedStory) -> Vec<String> {
-    let (printed, owners) = print_with_steps(scenario, run, played, Ending::ForEditing);
-    let setup = printed.text.lines().zip(owners).filter(|it| it.1 == Owner::Setup).map(|it| it.0);
-    setup
-        .filter(|it| !it.is_empty() && super::tokens::label_of(it).is_none())
-        .map(str::to_owned)
-        .collect()
-}
-
-/// Prints a run, and also returns what each line stands for.
-fn print_with_steps(
+/// Prints the setup of `run`, without the title, the view and the caption.
+pub(crate) fn setup_parts(
     scenario: &Scenario,
     run: &History,
     played: &PlayedStory,
+) -> Vec<SetupPart> {
+    print_with_steps(scenario, run, played, Ending::ForEditing).2.setup_parts()
+}
+
+/// Prints a run. Also returns what each line stands for, and the printer with the detail that it settled on.
+fn print_with_steps<'a>(
+    scenario: &'a Scenario,
+    run: &'a History,
+    played: &'a PlayedStory,
     ending: Ending,
-) -> (Printed, Vec<Owner>) {
+) -> (Printed, Vec<Owner>, Printer<'a>) {
     let mut printer = Printer::new(scenario, run, played);
     // The shape is part of a run's fingerprint.
     printer.omits_trees = ending == Ending::ForEditing && head::has_unused_trees(scenario, run);
@@ -189,7 +194,8 @@ fn print_with_steps(
     let omitted = printer.entries.iter().filter(|it| it.is_omitted);
     let omitted =
         omitted.map(|it| Context::of_origin(it.step).line(&it.step.command).text()).collect();
-    (Printed { text: text_of(&lines), omitted, is_faithful }, lines.iter().map(|it| it.1).collect())
+    let owners = lines.iter().map(|it| it.1).collect();
+    (Printed { text: text_of(&lines), omitted, is_faithful }, owners, printer)
 }
 
 impl<'a> Printer<'a> {
@@ -304,13 +310,20 @@ impl<'a> Printer<'a> {
         vec![context.line(command).text()]
     }
 
+    fn setup_parts(&self) -> Vec<SetupPart> {
+        let mut all = head::parts(self.scenario, self.detail, self.omits_trees);
+        let idle_rounds = head::idle_rounds(self.scenario, self.run);
+        all.extend(idle_rounds.map(|it| (SetupTopic::IdleRounds, it)));
+        let values = self.values().filter(|_| self.names_values);
+        all.extend(values.map(|it| (SetupTopic::Values, words::values(it))));
+        let clients = &self.scenario.setup().names.clients;
+        all.extend(self.lists_clients.then(|| (SetupTopic::Clients, words::clients(clients))));
+        all
+    }
+
     fn lines(&self) -> Lines {
-        let mut head = head::lines(self.scenario, self.detail, self.omits_trees);
-        head.extend(head::idle_rounds(self.scenario, self.run));
-        head.extend(self.values().filter(|_| self.names_values).map(words::values));
-        head.extend(
-            self.lists_clients.then(|| words::clients(&self.scenario.setup().names.clients)),
-        );
+        let mut head = head::labeled_lines(self.scenario);
+        head.extend(setup_lines(&self.setup_parts()));
         let mut lines =
             Vec::from_iter(head.into_iter().chain([String::new()]).map(|it| (it, None)));
         let mut is_first = true;

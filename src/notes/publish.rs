@@ -5,7 +5,8 @@ mod markdown;
 use super::figures::{Illustration, Stems, slug};
 use super::stamps::MarkdownStamp;
 use super::{NotedStory, Notes};
-use crate::export::Picture;
+use crate::depiction::PlacedRing;
+use crate::export::{self, Picture};
 use crate::homework::problem::{PrintedQuestion, StoryProblem};
 use crate::homework::statement::Given;
 use crate::link;
@@ -13,8 +14,9 @@ use crate::scenario::format::File;
 use crate::scenario::{self, LineLabel, Problem, json};
 use crate::text::notes as words;
 use crate::text::page::problem::OPEN_QUESTION;
+use crate::text::page::statement::{RING_HEADINGS, ring_in_words};
 use crate::time::SimTime;
-use markdown::{LINE_BREAK, address, alternative_text, escaped, first_line_end, splice};
+use markdown::{LINE_BREAK, address, alternative_text, escaped, first_line_end, splice, table};
 use std::collections::BTreeSet;
 
 /// What the published notes include, and how their pictures are named.
@@ -44,7 +46,7 @@ pub(crate) struct Figure {
     /// Its file's name, without an extension.
     pub stem: String,
     pub picture: Picture,
-    /// Whether its story has an `Answer:`.
+    /// Whether it shows the run of a story with an `Answer:`.
     pub is_solution: bool,
 }
 
@@ -64,9 +66,13 @@ pub(crate) fn publish(
     for stem in edition.taken {
         stems.numbered(stem.clone());
     }
-    for story in &notes.stories {
-        let stem = stems.numbered(format!("{prefix}{}", story.stem));
-        match edition.paragraphs(story, stem, &mut published) {
+    // The figures get their names first, so that a ring never renames one.
+    let own = notes.stories.iter().map(|it| stems.numbered(format!("{prefix}{}", it.stem)));
+    for (story, stem) in notes.stories.iter().zip(Vec::from_iter(own)) {
+        // A figure may be named after its caption, which can tell an answer.
+        let name = slug(&format!("{} {}", slug(&story.title), words::RING));
+        let ring_stem = || stems.numbered(format!("{prefix}{name}"));
+        match edition.paragraphs(story, stem, ring_stem, &mut published) {
             Ok(paragraphs) => replaced.push((story.block.range.clone(), paragraphs.join("\n\n"))),
             Err(found) => errors.extend(found),
         }
@@ -79,18 +85,23 @@ pub(crate) fn publish(
 }
 
 impl Edition<'_> {
-    /// Returns the Markdown that replaces a story, and adds its picture to `published`.
+    /// Returns the Markdown that replaces a story, and adds its pictures to `published`.
     fn paragraphs(
         &self,
         story: &NotedStory,
         stem: String,
+        ring_stem: impl FnOnce() -> String,
         published: &mut Published,
     ) -> Result<Vec<String>, Vec<Problem>> {
         let mut all = Vec::new();
         if story.has_answers {
             let problem = StoryProblem::read(&story.text)
                 .map_err(|found| Vec::from_iter(found.iter().map(|it| story.block.placed(it))))?;
-            all = self.statement(&problem);
+            let (title, setup) = (escaped(&problem.title), problem.setup_on_paper());
+            all.extend((!title.is_empty()).then(|| format!("**{title}**")));
+            all.push(escaped(&setup.sentences.join(" ")));
+            all.extend(setup.ring.map(|it| self.ring(&it, ring_stem, published)));
+            all.extend(self.questions(&problem));
             if !self.has_answers {
                 let link = self.base.map(|base| address(base, &problem.link()));
                 all.extend(link.map(|it| format!("[{}]({it})", words::ANSWER_ONLINE)));
@@ -128,15 +139,25 @@ impl Edition<'_> {
         Ok((paragraph, picture))
     }
 
-    /// Returns the paragraphs of a problem: its setup, and then each question below its steps.
-    fn statement(&self, problem: &StoryProblem) -> Vec<String> {
-        let title = escaped(&problem.title);
+    /// Returns the paragraph that shows a statement's ring, and adds its picture to `published`.
+    fn ring(
+        &self,
+        ring: &PlacedRing,
+        stem: impl FnOnce() -> String,
+        published: &mut Published,
+    ) -> String {
+        let Some(sketch) = &ring.sketch else { return table(RING_HEADINGS, &ring.rows) };
+        let (picture, stem) = (export::sketch(sketch, &ring_in_words(&ring.rows)), stem());
+        // The space keeps pandoc from making a caption of the alternative text.
+        let paragraph =
+            format!("![{}]({stem}.{})&#160;", alternative_text(&picture.title), self.extension);
+        published.figures.push(Figure { stem, picture, is_solution: false });
+        paragraph
+    }
+
+    /// Returns the paragraphs of a problem's questions, each below its steps.
+    fn questions(&self, problem: &StoryProblem) -> Vec<String> {
         let mut all = Vec::new();
-        if !title.is_empty() {
-            all.push(format!("**{title}**"));
-        }
-        let setup = Vec::from_iter(problem.setup_on_paper().iter().map(|it| escaped(it)));
-        all.push(format!("{} {}", words::SETUP, setup.join(LINE_BREAK)));
         for PrintedQuestion { given, asks, marked } in problem.on_paper() {
             let is_step = |it: &Given| matches!(it, Given::Step { .. });
             for lines in given.chunk_by(|one, next| is_step(one) && is_step(next)) {
@@ -149,6 +170,7 @@ impl Edition<'_> {
             all.push(format!("**{}** {}", words::question(number), escaped(asks)));
             if self.has_answers {
                 all.push(format!("**{}** {}", words::ANSWER, escaped(&solution.right.text)));
+                all.extend(problem.reasons()[number - 1].as_deref().map(escaped));
             }
         }
         all

@@ -7,7 +7,9 @@ mod line;
 mod values;
 
 pub(crate) use line::{Context, Line, Phrase, start};
-pub(crate) use values::{Style, is_bare_client, is_reserved, length, network, quoted, settings};
+pub(crate) use values::{
+    Setting, Style, is_bare_client, is_reserved, length, named_settings, network, quoted, settings,
+};
 
 use strum::{EnumString, VariantArray};
 

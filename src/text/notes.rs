@@ -13,7 +13,7 @@ pub(crate) const NOT_A_FENCE: &str =
     "a story can't be marked this way; put it between a line “```story” and a line “```”";
 
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use published::{ANSWER, ANSWER_ONLINE, SETUP, question};
+pub(crate) use published::{ANSWER, ANSWER_ONLINE, RING, question};
 
 pub(crate) fn misspelled(language: &str) -> String {
     format!("this block is marked “{language}”, so it isn't played; did you mean “story”?")
@@ -35,7 +35,8 @@ pub(crate) fn too_narrow(width: &str, needed: Option<&str>) -> String {
 
 #[cfg(not(target_arch = "wasm32"))]
 mod published {
-    pub(crate) const SETUP: &str = "Setup:";
+    /// The last word in the file name of a statement's picture.
+    pub(crate) const RING: &str = "ring";
     pub(crate) const ANSWER: &str = "Answer:";
     pub(crate) const ANSWER_ONLINE: &str = "Answer in the simulator";
 

@@ -65,6 +65,7 @@ pub(crate) mod sequence;
 pub(crate) mod setup;
 pub(crate) mod shop;
 mod stage;
+pub(crate) mod statement;
 pub(crate) mod steps;
 pub(crate) mod story_text;
 pub(crate) mod switched_off;

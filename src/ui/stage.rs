@@ -61,6 +61,8 @@ use sequence::{Follow, SequenceWindow};
 use shapes::{Countdown, Depth, ShapeLayer, StageButtons, TripLayer};
 use trails::TrailLayer;
 
+pub(crate) use shapes::shape;
+
 /// The ID of an element whose height equals the presenter view's minimum font size.
 const LEAST_LETTERS: &str = "least-letters";
 

@@ -182,3 +182,24 @@ test('one press settles a question with two readings, and the homework form show
   await expect(page.getByTestId('set-key')).toContainText(/step 1.*old$/);
   await axe(page);
 });
+
+test('a problem is shared with its key, and a student gets its ring as a picture and a table', async ({ page, browser }) => {
+  const story = ['3 nodes, N = 2', 'A at 20, B at 75, C at 130', 'k at 76', 'Ask: Which nodes store k?', 'Answer: the replicas of k'];
+  await open(page, { fragment: `story=${story.join('%0A')}`, calm: true });
+  await press(page, 'share');
+  await page.getByTestId('share-problem').click();
+  await expect(page.getByTestId('problem-key')).toContainText('C and A');
+  await axe(page);
+  const link = await page.getByTestId('problem-link').inputValue();
+
+  const phone = await browser.newPage();
+  await open(phone, { fragment: link.split('#')[1], viewport: 'phone', calm: true });
+  await expect(phone.getByTestId('problem-ring').locator('svg')).toContainText('k at 76');
+  await expect(phone.getByRole('row', { name: 'Node B 75' })).toHaveCount(1);
+  await expect(phone.getByTestId('problem-reason')).toHaveCount(0);
+  await axe(phone);
+  await phone.getByTestId('answer').first().click();
+  await phone.getByTestId('problem-next').click();
+  await expect(phone.getByTestId('problem-reason')).toContainText('C and A');
+  await phone.close();
+});

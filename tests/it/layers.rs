@@ -71,6 +71,7 @@ const LAYERS: [(&str, &[&str]); 25] = [
             "link",
             "sim",
             "scenario",
+            "depiction",
             "text",
             "question",
             "notation",

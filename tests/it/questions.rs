@@ -1,6 +1,7 @@
 //! The engine's answers to a teacher's questions, checked against the run's report, and the questions that it refuses.
 
 mod readings;
+mod rings;
 mod statements;
 mod stories;
 mod student;

@@ -12,7 +12,7 @@ use crate::homework::exercises;
 use crate::homework::library::Library;
 use crate::homework::practice::Exercise;
 use crate::homework::problem::{PrintedQuestion, StoryProblem};
-use crate::homework::statement::Given;
+use crate::homework::statement::{Given, StatedSetup};
 use crate::lesson::Act;
 use crate::projection::{Selection, View};
 use crate::question::Blank;
@@ -59,16 +59,17 @@ impl Paper {
     }
 }
 
-/// Returns a story's questions. They have no picture, which could give an answer away.
+/// Returns a story's questions. They have no picture of the run, which could give an answer away.
 fn problem_questions(problem: &StoryProblem) -> Vec<PaperQuestion> {
     let question = |(at, printed): (usize, PrintedQuestion<'_>)| {
-        let mut given = if at == 0 { problem.setup_on_paper() } else { Vec::new() };
-        given.extend(printed.given.into_iter().map(|line| match line {
+        let setup = if at == 0 { problem.setup_on_paper() } else { StatedSetup::default() };
+        let given = Vec::from_iter(printed.given.into_iter().map(|line| match line {
             Given::Step { number, text, .. } => page::problem::step(number, &text),
             Given::Say(words) | Given::OpenQuestion(words) => words,
         }));
-        let own = PaperQuestion { given, asks: printed.asks.into(), ..PaperQuestion::default() };
-        let Some((_, solution)) = printed.marked else {
+        let own =
+            PaperQuestion { setup, given, asks: printed.asks.into(), ..PaperQuestion::default() };
+        let Some((number, solution)) = printed.marked else {
             return PaperQuestion { is_open: true, answer: page::problem::UNMARKED.into(), ..own };
         };
         let (options, blank) = match &solution.blank {
@@ -77,7 +78,14 @@ fn problem_questions(problem: &StoryProblem) -> Vec<PaperQuestion> {
             Blank::Clock(_) => (Vec::new(), words::CLOCK),
             Blank::Number => (Vec::new(), words::NUMBER),
         };
-        PaperQuestion { options, blank, answer: solution.right.text.as_str().into(), ..own }
+        let working = problem.reasons()[number - 1].as_deref().unwrap_or_default().into();
+        PaperQuestion {
+            options,
+            blank,
+            answer: solution.right.text.as_str().into(),
+            working,
+            ..own
+        }
     };
     problem.on_paper().into_iter().enumerate().map(question).collect()
 }
@@ -129,6 +137,7 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
                 questions.push(PaperQuestion {
                     story: std::mem::take(&mut story).join(" "),
                     given: if is_first { Vec::new() } else { steps_since(run, listed) },
+                    setup: StatedSetup::default(),
                     asks: card.asks.clone().unwrap_or_default(),
                     picture: picture.into(),
                     options,

@@ -5,7 +5,7 @@ use super::state::Homework;
 use crate::depiction::ReviewRow;
 use crate::homework::assignment::SetLesson;
 use crate::homework::problem::StoryProblem;
-use crate::homework::statement::Given;
+use crate::homework::statement::{Given, StatedSetup};
 use crate::homework::work::Answers;
 use crate::lesson::Answer;
 use crate::load::{self, Input};
@@ -28,7 +28,7 @@ pub(crate) struct ProblemPage<'a> {
     pub title: &'a str,
     /// The student whose answers are recorded. `None` outside an assignment.
     pub student: Option<&'a str>,
-    pub setup: Vec<String>,
+    pub setup: StatedSetup,
     pub given: Vec<Given>,
     pub stage: ProblemStage<'a>,
 }
@@ -41,16 +41,17 @@ pub(crate) enum ProblemStage<'a> {
         words: &'a str,
         blank: &'a Blank,
     },
-    Results(Vec<ReviewRow>),
+    /// Each question with its answers, and with the reason for the right one.
+    Results(Vec<(ReviewRow, Option<&'a str>)>),
 }
 
 pub(in crate::app) fn first_mistakes(mistakes: &[Problem]) -> String {
     Vec::from_iter(mistakes.iter().take(3).map(ToString::to_string)).join(" · ")
 }
 
-/// Returns the link that opens the story `text` as a problem.
-pub(in crate::app) fn problem_link(text: &str) -> Result<String, String> {
-    Ok(StoryProblem::check(&load::story(text)).map_err(|it| first_mistakes(&it))?.link())
+/// Reads the story `text` as a problem that is about to be set. Fails with its first mistakes.
+pub(in crate::app) fn checked_problem(text: &str) -> Result<StoryProblem, String> {
+    StoryProblem::check(&load::story(text)).map_err(|it| first_mistakes(&it))
 }
 
 /// Reads a file that a teacher adds to an assignment.
@@ -126,14 +127,9 @@ impl Homework {
             }
             None => {
                 let said = |number: usize| answers.get(&number).and_then(Option::as_ref);
-                ProblemStage::Results(
-                    problem
-                        .questions
-                        .iter()
-                        .zip(1..)
-                        .map(|(it, number)| it.row(number, said(number)))
-                        .collect(),
-                )
+                let rows = problem.questions.iter().zip(1..).map(|(it, at)| it.row(at, said(at)));
+                let reasons = problem.reasons().iter().map(Option::as_deref);
+                ProblemStage::Results(rows.zip(reasons).collect())
             }
         };
         let set = open.part.and_then(|at| self.assignment.lessons.get(at));

@@ -7,6 +7,7 @@ use crate::homework::assignment::Assignment;
 use crate::homework::gradebook::{Choices, Gradebook};
 use crate::homework::library::Library;
 use crate::homework::marking::Marking;
+use crate::homework::statement::StatedSetup;
 use crate::homework::work::{Binder, HandIn};
 use crate::link::TeachingPage;
 use std::rc::Rc;
@@ -80,6 +81,8 @@ pub(crate) struct PaperQuestion {
     pub story: String,
     /// The lines of a problem's statement that are new since the previous question.
     pub given: Vec<String>,
+    /// The setup of the problem that this question begins.
+    pub setup: StatedSetup,
     pub asks: Rc<str>,
     /// An SVG document.
     pub picture: Rc<str>,

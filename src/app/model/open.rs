@@ -3,7 +3,7 @@
 use crate::app::document::Edit;
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
 use crate::app::homework::hand_in_link;
-use crate::app::homework::problem::problem_link;
+use crate::app::homework::problem::checked_problem;
 use crate::app::lectures::notes::NotesFile;
 use crate::app::lectures::plan::{LecturePlan, Source};
 use crate::app::lectures::state::Slot;
@@ -49,7 +49,8 @@ impl Model {
         }
         let ReadLink { mut link, mut advice, values, story, .. } = match read {
             Ok(ReadLink { problem: Some(story), .. }) => {
-                return self.open_link(problem_link(&story).and_then(|it| load::link(&it)));
+                return self
+                    .open_link(checked_problem(&story).and_then(|it| load::link(&it.link())));
             }
             Ok(read) => {
                 self.full_page = full_page_link(&read);

@@ -8,7 +8,7 @@ use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::teach::Teacher;
 use crate::app::teach::desk::Desk;
 
-use crate::app::homework::problem::problem_link;
+use crate::app::homework::problem::checked_problem;
 use crate::app::{Keep, Model, Request, Tone};
 use crate::link::{Opens, PageLink, TeachingLink, TeachingPage as Page};
 use crate::load::{self, ReadLink};
@@ -202,9 +202,9 @@ impl Model {
                 .run
                 .story_text()
                 .ok_or(crate::text::page::problem::NOT_A_STORY.to_owned())
-                .and_then(|it| problem_link(&it))
+                .and_then(|it| checked_problem(&it))
             {
-                Ok(link) => self.outbox.requests.push(Request::CopyLink(link)),
+                Ok(it) => self.outbox.requests.push(Request::ShowProblem(it.link(), it.key_rows())),
                 Err(why) => self.outbox.notify(Tone::Error, problem::not_opened(&why)),
             },
             msg => self.teach(|teacher| teacher.update_teach(msg)),

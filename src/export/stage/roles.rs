@@ -7,7 +7,7 @@ use crate::depiction::{
 use crate::export::palette::Palette;
 use crate::export::{Color, Paint, Picture};
 
-pub(super) struct Card {
+pub(in crate::export) struct Card {
     colors: &'static Palette,
     hue: Color,
     dashes: &'static [u8],

@@ -10,7 +10,7 @@ use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::setup::Setup;
 use crate::sim::trace::TraceEvent;
-use crate::text::forms::{self, quoted, settings};
+use crate::text::forms::{self, Setting, named_settings, quoted};
 use crate::text::notation as words;
 use crate::text::page::{self, setup};
 use std::rc::Rc;
@@ -23,6 +23,38 @@ pub(super) enum Detail {
     WithTokens,
     WithRing,
     Json,
+}
+
+/// What a part of a printed setup is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SetupTopic {
+    System,
+    Nodes,
+    VirtualNodes,
+    Setting(Setting),
+    Leader,
+    /// The ring's range, or the position of a node or a key.
+    Positions,
+    /// What only JSON can say about the cluster, such as its data centers or its preference lists.
+    Cluster,
+    Seed,
+    Network,
+    IdleRounds,
+    Values,
+    Clients,
+}
+
+/// A setting or a line of a printed setup.
+pub(crate) type SetupPart = (SetupTopic, String);
+
+/// Writes `parts` as lines. The first line has the settings.
+pub(crate) fn setup_lines(parts: &[SetupPart]) -> Vec<String> {
+    use SetupTopic as T;
+    let is_setting =
+        |it: &&SetupPart| matches!(it.0, T::System | T::Nodes | T::VirtualNodes | T::Setting(_));
+    let first = Vec::from_iter(parts.iter().filter(is_setting).map(|it| &*it.1)).join(", ");
+    let others = parts.iter().filter(|it| !is_setting(it)).map(|it| it.1.clone());
+    [first].into_iter().chain(others).collect()
 }
 
 /// Returns true if `read`, the setup parsed back from the printed text, matches `own`, the run's setup. It ignores the
@@ -79,7 +111,8 @@ fn key_position(key: &str, position: i64, nodes: &[Rc<str>]) -> String {
     words::positions(&name, &[position])
 }
 
-pub(super) fn lines(scenario: &Scenario, detail: Detail, omits_trees: bool) -> Vec<String> {
+pub(super) fn parts(scenario: &Scenario, detail: Detail, omits_trees: bool) -> Vec<SetupPart> {
+    use SetupTopic as T;
     let (own, head) = (scenario.setup(), scenario.head());
     // Reading rewrites a cluster as its differences from the preset.
     let rewritten =
@@ -87,18 +120,17 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail, omits_trees: bool) -> V
     let cluster = rewritten.as_ref().unwrap_or(scenario).head().cluster.clone().unwrap_or_default();
     let nodes = &own.names.nodes;
     let has_letters = nodes.iter().zip(0..).all(|(name, at)| **name == letter_name(at));
-    let mut first = vec![page::preset(scenario.preset()).0.to_owned()];
-    first.push(match has_letters || detail == Detail::Json {
+    let system = page::preset(scenario.preset()).0.to_owned();
+    let members = match has_letters || detail == Detail::Json {
         true => setup::nodes(nodes.len()),
         false => words::named_nodes(nodes),
-    });
-    let usual = crate::notation::read(&first.join(", ")).scenario;
-    let (mut policy, mut others) = (usual.setup().policy.clone(), Vec::new());
+    };
+    let usual = crate::notation::read(&format!("{system}, {members}")).scenario;
+    let mut policy = usual.setup().policy.clone();
+    let mut all = vec![(T::System, system), (T::Nodes, members)];
     if detail == Detail::Json {
-        others.push(field(
-            "cluster",
-            &format::Cluster { preset: Some(scenario.preset().to_owned()), ..cluster },
-        ));
+        let cluster = format::Cluster { preset: Some(scenario.preset().to_owned()), ..cluster };
+        all.push((T::Cluster, field("cluster", &cluster)));
     } else {
         // N, W and R are always there to change.
         (policy.quorum.w, policy.quorum.r) = (Level::Count(0), Level::Count(0));
@@ -107,7 +139,7 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail, omits_trees: bool) -> V
         if own.positions.given_ring().is_some() {
             policy.placement = own.policy.placement;
         } else if own.policy.virtual_nodes != policy.virtual_nodes {
-            first.push(words::tokens(own.policy.virtual_nodes));
+            all.push((T::VirtualNodes, words::tokens(own.policy.virtual_nodes)));
         }
         if own.policy.clients_ask_replicas() {
             // The rules that follow from this choice go without saying.
@@ -118,28 +150,44 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail, omits_trees: bool) -> V
         if omits_trees {
             policy.merkle_tree = own.policy.merkle_tree;
         }
-        first.extend(settings(&policy, &own.policy));
-        others.extend(cluster.leader.as_deref().map(words::leader));
-        let places = cluster.positions.iter().flatten().filter(|_| detail >= Detail::WithPlaces);
-        others.extend(places.map(|(key, position)| key_position(key, *position, nodes)));
-        if detail == Detail::WithTokens {
-            others.extend(cluster.ring.map(|it| words::ring(it.from, it.to)));
-            let tokens = cluster.tokens.iter().flatten();
-            others.extend(tokens.map(|(node, tokens)| words::positions(node, tokens.numbers())));
-        }
-        let format::Cluster { ring, tokens, preference, .. } = cluster;
-        let ring = format::Cluster { ring, tokens, preference, ..format::Cluster::default() };
-        others.extend((detail == Detail::WithRing).then(|| field("cluster", &ring)));
+        let settings = named_settings(&policy, &own.policy);
+        all.extend(settings.into_iter().map(|(setting, text)| (T::Setting(setting), text)));
+        all.extend(cluster.leader.as_deref().map(|it| (T::Leader, words::leader(it))));
+        all.extend(ring_parts(cluster, detail, nodes));
     }
-    others.extend((own.seed != usual.setup().seed).then(|| words::seed(own.seed)));
+    all.extend((own.seed != usual.setup().seed).then(|| (T::Seed, words::seed(own.seed))));
     if let (Some(network), Some(given)) = (&own.network, &head.network) {
         let in_words = forms::network(usual.setup().network.as_ref(), network);
         match in_words {
             _ if own.network == usual.setup().network => {}
-            Some(changes) => others.push(words::network(&changes)),
-            None => others.push(field("network", given)),
+            Some(changes) => all.push((T::Network, words::network(&changes))),
+            None => all.push((T::Network, field("network", given))),
         }
     }
+    all
+}
+
+fn ring_parts(cluster: format::Cluster, detail: Detail, nodes: &[Rc<str>]) -> Vec<SetupPart> {
+    let places = cluster.positions.iter().flatten().filter(|_| detail >= Detail::WithPlaces);
+    let mut lines =
+        Vec::from_iter(places.map(|(key, position)| key_position(key, *position, nodes)));
+    if detail == Detail::WithTokens {
+        lines.extend(cluster.ring.map(|it| words::ring(it.from, it.to)));
+        let tokens = cluster.tokens.iter().flatten();
+        lines.extend(tokens.map(|(node, tokens)| words::positions(node, tokens.numbers())));
+    }
+    let mut all = Vec::from_iter(lines.into_iter().map(|it| (SetupTopic::Positions, it)));
+    if detail == Detail::WithRing {
+        let format::Cluster { ring, tokens, preference, .. } = cluster;
+        let topic = if preference.is_some() { SetupTopic::Cluster } else { SetupTopic::Positions };
+        let ring = format::Cluster { ring, tokens, preference, ..format::Cluster::default() };
+        all.push((topic, field("cluster", &ring)));
+    }
+    all
+}
+
+/// Returns the lines of the title, the view and the caption.
+pub(super) fn labeled_lines(scenario: &Scenario) -> Vec<String> {
     let is_usual = Scenario::of_workbench().title() == scenario.title();
     let title = Some(scenario.title()).filter(|it| !it.trim().is_empty() && !is_usual);
     // A story opens in the Sequence view.
@@ -149,5 +197,5 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail, omits_trees: bool) -> V
         .filter(|it| *it != StageView::Sequence && !has_view_lines)
         .map(|it| words::view(it.name()));
     let labeled = [title.map(words::title), view, scenario.caption().map(words::caption)];
-    labeled.into_iter().flatten().chain([first.join(", ")]).chain(others).collect()
+    labeled.into_iter().flatten().collect()
 }

@@ -300,9 +300,9 @@ pub(in crate::notation) fn reprint(
     if TimedActions::of(&typed.history) == actions && has_same_rows(&reading) {
         return unchanged();
     }
-    let (before, old_owners) =
+    let (before, old_owners, _) =
         print_with_steps(&reading.scenario, &typed.history, &typed.played, Ending::ForEditing);
-    let (now, new_owners) = print_with_steps(scenario, run, played, Ending::ForEditing);
+    let (now, new_owners, _) = print_with_steps(scenario, run, played, Ending::ForEditing);
     if before.text == now.text {
         return Printed { text: text.to_owned(), ..now };
     }

@@ -64,6 +64,13 @@ pub(super) fn alternative_text(text: &str) -> String {
     markdown
 }
 
+/// Returns a table with two columns. Plain CommonMark has no tables, and shows it as lines.
+pub(super) fn table(headings: [&str; 2], rows: &[[String; 2]]) -> String {
+    let row = |left: &str, right: &str| format!("| {} | {} |", escaped(left), escaped(right));
+    let head = [row(headings[0], headings[1]), "|---|---|".to_owned()];
+    Vec::from_iter(head.into_iter().chain(rows.iter().map(|it| row(&it[0], &it[1])))).join("\n")
+}
+
 /// Returns a link's destination: the page at `base`, with `fragment` in place of its own.
 pub(super) fn address(base: &str, fragment: &str) -> String {
     let page = base.split('#').next().unwrap_or_default();

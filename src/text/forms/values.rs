@@ -184,20 +184,36 @@ fn rule(knob: Knob, value: KnobValue) -> String {
     }
 }
 
+/// One of a cluster's rules.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Setting {
+    N,
+    Count(QuorumCount),
+    Knob(Knob),
+    Capacity,
+}
+
 /// Lists the settings of `after` that `before` doesn't have.
 pub(crate) fn settings(before: &Policy, after: &Policy) -> Vec<String> {
+    named_settings(before, after).into_iter().map(|it| it.1).collect()
+}
+
+/// Works like [`settings`], and also says which setting each text is about.
+pub(crate) fn named_settings(before: &Policy, after: &Policy) -> Vec<(Setting, String)> {
     let (old, new) = (before.quorum, after.quorum);
-    let copies = (old.n != new.n).then(|| format!("N = {}", new.n));
+    let copies = (old.n != new.n).then(|| (Setting::N, format!("N = {}", new.n)));
     let counts = QuorumCount::ALL.into_iter().filter(|it| it.level(old) != it.level(new));
     let counts = counts.map(|count| {
         let level = count.level(new).map(|it| page::level(it).to_ascii_uppercase());
-        format!("{} = {}", page::quorum_count_name(count).0, level.as_deref().unwrap_or("none"))
+        let name = page::quorum_count_name(count).0;
+        (Setting::Count(count), format!("{name} = {}", level.as_deref().unwrap_or("none")))
     });
     let knobs = Knob::ALL.iter().filter(|it| it.value(before) != it.value(after));
     let capacity = (before.capacity != after.capacity).then(|| match after.capacity {
         Some(jobs) => format!("capacity = {jobs}"),
         None => "capacity = none".to_owned(),
     });
-    let rules = knobs.map(|it| rule(*it, it.value(after)));
+    let rules = knobs.map(|it| (Setting::Knob(*it), rule(*it, it.value(after))));
+    let capacity = capacity.map(|it| (Setting::Capacity, it));
     copies.into_iter().chain(counts).chain(rules).chain(capacity).collect()
 }

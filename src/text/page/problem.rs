@@ -1,8 +1,6 @@
 //! A teacher's story as a problem: how it's set, and what students read.
 
 use super::homework::counted;
-use crate::text::log::{self, list};
-use crate::time::SimDuration;
 
 pub(crate) const NO_ANSWERS: &str = "this story has no question to mark; add a line such as “Ask: What does Bob read?”, and below it “Answer: what Bob reads”";
 pub(crate) const NO_ANSWERS_IN_NOTES: &str = "these notes have no question to mark; in a story block, add a line such as “Ask: What does Bob read?”, and below it “Answer: what Bob reads”";
@@ -11,7 +9,8 @@ pub(crate) const OWN: &str = "Your own problems";
 pub(crate) const OWN_ABOUT: &str = "A story becomes a problem once it has an Ask: line with an Answer: line. The simulator works out what is right.";
 pub(crate) const ADD_SHOWN: &str = "Add the workbench's story";
 pub(crate) const TO_HOMEWORK: &str = "Add to homework";
-pub(crate) const COPY_LINK: &str = "Copy a link to it as a problem";
+pub(crate) const SHARE: &str = "Share it as a problem…";
+pub(crate) const LINK: &str = "The problem's link";
 pub(crate) const NOT_A_STORY: &str =
     "a story can't say all that this run does; type the problem under Text";
 pub(crate) const DAMAGED: &str =
@@ -34,50 +33,6 @@ pub(crate) const WRONG: &str = "Wrong";
 
 pub(crate) fn title(own: &str) -> &str {
     if own.trim().is_empty() { UNTITLED } else { own }
-}
-
-pub(crate) fn placement(key: &str, nodes: &str) -> String {
-    format!("The replicas of {key} are {nodes}.")
-}
-
-pub(crate) fn next_on_ring(nodes: &[String]) -> String {
-    format!("After them on the ring: {}.", nodes.join(", then "))
-}
-
-pub(crate) fn with_places(step: &str, places: &[String]) -> String {
-    format!("{step} ({})", places.join("; "))
-}
-
-pub(crate) fn hinted_handoff(is_on: bool) -> &'static str {
-    if is_on {
-        "Hinted handoff is on, and a hint is delivered as soon as its node can be reached."
-    } else {
-        "Hinted handoff is off."
-    }
-}
-
-pub(crate) fn read_repair(is_on: bool) -> &'static str {
-    if is_on {
-        "Read repair is on, and mends every stale replica that answers a get."
-    } else {
-        "Read repair is off."
-    }
-}
-
-pub(crate) fn anti_entropy(every: Option<SimDuration>) -> String {
-    match every {
-        Some(every) => format!("Anti-entropy runs every {}.", log::length(every)),
-        None => "Anti-entropy is off.".to_owned(),
-    }
-}
-
-pub(crate) const FAILED_PUT_STAYS: &str =
-    "A put that gets too few answers fails, but stays on the nodes that it reached.";
-pub(crate) const REPLACES_WHAT_WAS_SEEN: &str = "A put replaces only the versions that its client has read or written, even if its clock is higher than others.";
-pub(crate) const KNOWN_FAILURES: &str = "A coordinator doesn't ask nodes that it knows to be unreachable. If too few are left, it refuses the request, and stores nothing.";
-
-pub(crate) fn already_knows(node: &str, peers: &[String]) -> String {
-    format!("By now, {node} takes {} to be unreachable.", list(peers))
 }
 
 /// Names the moment after `step`, which has its number and its words. `None` stands for the story's start.
@@ -137,9 +92,4 @@ pub(crate) fn notes_not_opened(why: &str) -> String {
 
 pub(crate) fn step(number: usize, text: &str) -> String {
     format!("Step {number}: {text}")
-}
-
-/// Joins the setup's lines into one paragraph.
-pub(crate) fn setup(lines: &[String]) -> String {
-    Vec::from_iter(lines.iter().map(|it| format!("{}.", it.trim_end_matches('.')))).join(" ")
 }

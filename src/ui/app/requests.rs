@@ -96,6 +96,9 @@ impl App {
             Request::ShowEmbed(fragment) => {
                 self.shared = browser::whole_link(&fragment).map(Shared::Embed)
             }
+            Request::ShowProblem(fragment, key) => {
+                self.shared = browser::whole_link(&fragment).map(|it| Shared::Problem(it, key))
+            }
             Request::SaveFile { name, text } => self.download(&name, text.as_bytes(), context),
             Request::SaveBytes { name, bytes } => self.download(&name, &bytes, context),
             // Don't store a theme that came from a link, since the user didn't choose it.

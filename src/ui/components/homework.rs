@@ -7,6 +7,7 @@ mod lecture;
 mod marks;
 mod paper;
 mod problem;
+mod ring;
 mod set;
 mod teach;
 
@@ -19,6 +20,8 @@ use crate::ui::link::{AppLink, use_link};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+pub(super) use set::key_list;
 
 /// The storage key for students' answers to assignments.
 pub(crate) const HOMEWORK: &str = "quorumscope.homework";

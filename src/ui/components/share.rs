@@ -1,12 +1,13 @@
-//! The dialogs under Share: an export with its preview, and the HTML for embedding.
+//! The dialogs under Share: an export with its preview, the HTML for embedding, and a problem's key.
 
 mod exports;
 mod recorder;
 
 use super::icons::{Icon, icon};
+use crate::app::homework::KeyRow;
 use crate::app::{ExportMsg, ExportPreview, FileMsg};
 use crate::export::{SeriesKind, embed_code};
-use crate::text::page::{export, labels, link_code};
+use crate::text::page::{export, homework, labels, link_code, problem};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
 use exports::ExportForm;
@@ -40,6 +41,8 @@ pub(crate) enum Shared {
     Export(Rc<ExportPreview>),
     /// The link to embed.
     Embed(String),
+    /// A problem's link, and its key.
+    Problem(String, Vec<KeyRow>),
 }
 
 #[derive(Properties, PartialEq)]
@@ -51,7 +54,7 @@ pub(crate) struct ShareDialogProps {
 /// Sets the dialog's status text, which says whether a download or a copy worked.
 type Status = UseStateSetter<Option<AttrValue>>;
 
-/// Renders the dialog for an export or for embedding, and opens it on mount.
+/// Renders the dialog for what is shared, and opens it on mount.
 #[component]
 pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
     let status = use_state(|| None);
@@ -67,6 +70,7 @@ pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
         Shared::Embed(link) => {
             (export::EMBED_TITLE.to_owned(), embedding(embed_code(link), &status))
         }
+        Shared::Problem(link, key) => (problem::KEY.to_owned(), problem_key(link, key, &status)),
     };
     html! {
         <dialog id={DIALOG} class={DIALOG} aria-label={title.clone()} data-testid={DIALOG}
@@ -106,6 +110,23 @@ fn embedding(code: String, status: &UseStateHandle<Option<AttrValue>>) -> Html {
         report_copy(browser::copy(&code), export::NOT_COPIED, status.clone())
     });
     html! { <>{ preview }{ footer(note, Html::default(), export::COPY, Some(copy)) }</> }
+}
+
+fn problem_key(link: &str, key: &[KeyRow], status: &UseStateHandle<Option<AttrValue>>) -> Html {
+    let note = status.as_deref().or(local_note(export::ONLY_HERE)).unwrap_or_default();
+    let (copied, status) = (link.to_owned(), status.setter());
+    let copy = Callback::from(move |_| {
+        report_copy(browser::copy(&copied), homework::NOT_COPIED, status.clone())
+    });
+    html! {
+        <>
+            <div class="set-key share-key" role="region" tabindex="0" aria-label={problem::KEY} data-testid="problem-key">
+                { super::homework::key_list(key) }
+            </div>
+            <input class="field" readonly=true aria-label={problem::LINK} value={link.to_owned()} data-testid="problem-link" />
+            { footer(note, Html::default(), homework::COPY, Some(copy)) }
+        </>
+    }
 }
 
 /// Renders the dialog's footer: the status `note` and the buttons. The button labeled `action` is disabled if `onclick` is

@@ -236,7 +236,7 @@ fn share_menu(editable: Editable, link: &AppLink) -> Html {
                 }
                 if editable == Editable::Run {
                     { item("add-to-homework", page::problem::TO_HOMEWORK, TeachMsg::UseInHomework.into()) }
-                    { item("share-problem", page::problem::COPY_LINK, TeachMsg::ShareProblem.into()) }
+                    { item("share-problem", page::problem::SHARE, TeachMsg::ShareProblem.into()) }
                 }
             }
         </div>

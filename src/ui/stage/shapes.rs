@@ -52,7 +52,7 @@ pub(super) fn Countdown() -> Html {
     html! { <g class="countdown">{ for moving.countdown.iter().map(|it| marks(&it.marks)) }</g> }
 }
 
-fn shape(shape: &Shape) -> Html {
+pub(crate) fn shape(shape: &Shape) -> Html {
     let class = match shape.hue {
         Hue::Neutral => "hue-neutral",
         Hue::Node(color) => color_class(color),

@@ -15,7 +15,8 @@ fn students_get_a_problems_statement_and_nothing_else() {
     let shown = rendered(&folder.published(&block(PROBLEM), &BASE));
     for given in [
         "Counting",
-        "W = 2, R = 5",
+        "W = 2",
+        "R = 5",
         "given words",
         "Alice puts 1 via A",
         "Which R",
@@ -39,6 +40,20 @@ fn the_edition_with_answers_adds_them_and_the_figure() {
     assert!(shown.text.contains(" 4\n") && shown.text.contains("secret caption"), "{}", shown.text);
     assert!(!shown.text.contains("secret note") && !shown.text.contains("secret comment"));
     assert_eq!(shown.images, ["w-counting.svg"]);
+}
+
+#[test]
+fn a_placed_ring_is_in_both_editions_and_a_reason_only_with_the_answers() {
+    let folder = Folder::new("ring");
+    let story = "Caption: secret\n3 nodes, N = 2, strict\nA at 10, B at 30, C at 50\nk at 20\nKill C\n\
+        Ask: Saved?\nAnswer: whether Alice's put is saved\nAlice puts k = 1 via B";
+    let markdown = folder.published(&block(story), &[]);
+    assert!(markdown.contains("Node B at 30") && !markdown.contains("Because"), "{markdown}");
+    assert_eq!(folder.list("out"), ["w-ring.svg", "w.md"]);
+    assert!(folder.read("out/w-ring.svg").contains(">k at 20<"));
+    let solved = rendered(&folder.published(&block(story), &["--answers"]));
+    assert_eq!(solved.images, ["w-ring.svg", "w-secret.svg"]);
+    assert!(solved.text.contains("Because"), "{}", solved.text);
 }
 
 #[test]

@@ -75,8 +75,8 @@ fn a_figure_and_a_problem_stay_in_their_list_or_quote() {
             let inner = format!("{above}{story}below").replace('\n', &format!("\n{margin}"));
             let markdown = folder.published(&format!("{first}{inner}\n"), &["--answers"]);
             let found = depths(&markdown);
-            // The setup, the step, the question, the answer and the figure.
-            assert_eq!(found.len(), above.lines().count() + 6, "{markdown}");
+            // The setup, the step, the question, the answer, its reason and the figure.
+            assert_eq!(found.len(), above.lines().count() + 7, "{markdown}");
             assert!(found.iter().all(|it| it.1 == depth), "{markdown}");
             assert_eq!(found.last().unwrap().0, "below");
         }

@@ -18,7 +18,9 @@ fn words(given: &Given) -> &str {
 /// Returns the sheet of `story`, line by line.
 fn sheet(story: &str) -> Vec<String> {
     let problem = StoryProblem::check(&load::story(story)).expect(story);
-    let mut lines = problem.setup_on_paper();
+    let setup = problem.setup_on_paper();
+    let mut lines = vec![setup.sentences.join(" ")];
+    lines.extend(setup.ring.iter().flat_map(|it| &it.rows).map(|it| it.join(": ")));
     for question in problem.on_paper() {
         lines.extend(question.given.iter().map(words).chain([question.asks]).map(str::to_owned));
     }
@@ -61,7 +63,9 @@ fn a_student_finds_the_key_from_the_statement_alone() {
             continue;
         };
         let mut student = Student::default();
-        problem.setup_on_paper().iter().for_each(|it| _ = student.read(it));
+        let setup = problem.setup_on_paper();
+        setup.sentences.iter().for_each(|it| _ = student.read(it));
+        setup.ring.iter().flat_map(|it| &it.rows).for_each(|it| student.read_row(it));
         for question in problem.on_paper() {
             for given in &question.given {
                 let is_understood = student.read(words(given));
@@ -98,14 +102,81 @@ fn the_statement_adds_what_an_answer_depends_on_and_no_more() {
         ("3 nodes\nAlice puts 1 via A\nAsk: ?\nAnswer: what C holds".to_owned(), "3 nodes", "Clients"),
         (
             "ring from 0 to 9\nA at 1, B at 4, C at 7\nx at 2\nAdd D at 3\nAsk: ?\nAnswer: who loses x".to_owned(),
-            "Add D at 3",
-            ", D at 3",
+            "D joins at 3",
+            "Node D",
         ),
         ("W = 1, R = 2\nAsk: ?\nAnswer: the smallest R".to_owned(), "W = 1", "R = 2"),
-        ("W = 1, R = 2\nAsk: ?\nAnswer: the smallest R\nAsk: ?\nAnswer: the smallest W".to_owned(), "W = 1, R = 2", "Clients"),
+        ("W = 1, R = 2\nAsk: ?\nAnswer: the smallest R\nAsk: ?\nAnswer: the smallest W".to_owned(), "W = 1 reply. A get needs R = 2", "Clients"),
     ] {
         let sheet = sheet(&story).join("\n");
         assert!(sheet.contains(said) && !sheet.contains(unsaid), "{sheet}");
+    }
+}
+
+const RING: &str =
+    "5 nodes, N = 3\nring from 0 to 255\nA at 20, B at 75, C at 130, D at 190, E at 240";
+
+#[test]
+fn the_statement_has_only_the_settings_that_a_question_needs() {
+    let ring = |key: u8, more: &str| {
+        format!("{RING}\nk at {key}\n{more}\nAsk: ?\nAnswer: the replicas of k\nAsk: Why?")
+    };
+    assert_eq!(
+        sheet(&ring(76, ""))[0],
+        "Each key has N = 3 replicas. Positions run from 0 to 255."
+    );
+    let saved = "Alice puts 1 via A\nAsk: ?\nAnswer: whether Alice's put is saved";
+    for (story, said, unsaid) in [
+        (ring(75, ""), "belongs to that node", "W ="),
+        (ring(75, "boundary = next"), "belongs to the next node", "boundary"),
+        // The open question may be about it.
+        (ring(76, "W = 1"), "W = 1", "belongs"),
+        ("W = 1, gossip off\nAsk: ?\nAnswer: the smallest R".to_owned(), "W = 1", "sloppy"),
+        (
+            "strict, last write wins\nAsk: ?\nAnswer: how many may be down for puts".to_owned(),
+            "strict",
+            "R =",
+        ),
+        (
+            format!("3 nodes, seed = 9, last write wins\nClients: Alice, Zoe\n{saved}"),
+            "last write wins",
+            "Zoe",
+        ),
+        (
+            format!("3 nodes, seed = 9, request timeout = 7 s\n{saved}"),
+            "request timeout = 7 s",
+            "seed",
+        ),
+    ] {
+        let sheet = sheet(&story).join("\n");
+        assert!(sheet.contains(said) && !sheet.contains(unsaid), "{sheet}");
+    }
+}
+
+#[test]
+fn a_replica_is_among_the_stand_ins_only_where_it_can_be_one() {
+    for (system, can_repeat) in [("Dynamo", false), ("Riak", true)] {
+        let story =
+            format!("{system}, 4 nodes\nKill D\nAlice puts 1 via A\nAsk: ?\nAnswer: who holds 1");
+        let sentences = StoryProblem::read(&story).expect(&story).setup_on_paper().sentences;
+        let next = sentences.iter().find(|it| it.starts_with("After them")).expect(&story);
+        assert_eq!(next.contains("then"), can_repeat, "{next}");
+    }
+}
+
+#[test]
+fn only_a_solution_has_the_reason_and_it_is_that_of_the_questions_moment() {
+    let story = "3 nodes, W = 3, R = 1, strict\nKill C\nAlice puts 1 via A\n\
+        Ask: Saved?\nAnswer: whether Alice's put is saved before the next step\n\
+        Ask: Held?\nAnswer: what C holds before the next step\n\
+        Restart C\nBob puts 2 via A\nAsk: Smallest?\nAnswer: the smallest R";
+    let problem = StoryProblem::read(story).expect("a problem");
+    let [Some(saved), Some(held), None] = problem.reasons() else {
+        panic!("{:?}", problem.reasons())
+    };
+    for reason in [saved, held] {
+        assert!(reason.contains("C was down") && !reason.contains("Bob"), "{reason}");
+        assert!(!sheet(story).join("\n").contains(reason));
     }
 }
 

@@ -20,6 +20,8 @@ pub(super) struct Student {
     is_sloppy: bool,
     tokens: BTreeMap<String, u64>,
     key: Option<u64>,
+    /// Whether a node gets a key at its own position, if the statement says.
+    owns_its_position: Option<bool>,
     /// The nodes in their order from the key, if the statement has no positions.
     listed: Vec<String>,
     replicas_before_change: Vec<String>,
@@ -72,6 +74,10 @@ impl Student {
             line.strip_prefix("By now,").and_then(|it| it.split_once(" takes "))
         {
             self.known_down = names(list.trim_end_matches(" to be unreachable."));
+        } else if line.starts_with("Quorums are sloppy") {
+            self.is_sloppy = true;
+        } else if line.starts_with("A key at a node's own position") {
+            self.owns_its_position = Some(line.ends_with("belongs to that node."));
         } else if line.starts_with("A put replaces only") {
             self.replaces_only_what_was_seen = true;
         } else {
@@ -80,19 +86,32 @@ impl Student {
         true
     }
 
+    /// Takes in a row of the table that stands for the ring's picture.
+    pub fn read_row(&mut self, [name, position]: &[String; 2]) {
+        let position = position.parse().expect("a position");
+        match name.split_once(' ') {
+            Some(("Node", node)) => _ = self.tokens.insert(node.to_owned(), position),
+            Some(("Key", "x")) => self.key = Some(position),
+            _ => panic!("an unknown row: {name}"),
+        }
+    }
+
     fn read_words(&mut self, line: &str) -> bool {
         match Vec::from_iter(line.split(' '))[..] {
             ["Kill", node] => _ = self.down.insert(node.to_owned()),
-            ["Add", node, "at", token] => {
+            [node, "joins", "at", token] => {
                 self.replicas_before_change = self.replicas();
                 self.tokens.insert(node.to_owned(), token.parse().expect("a position"));
             }
-            ["Let", node, "leave"] => {
+            [node, "leaves"] => {
                 self.replicas_before_change = self.replicas();
                 self.tokens.remove(node);
             }
             [client, "puts", value, "via", node] => self.put(client, value, node),
             [client, "gets", "via", _] => self.get(client),
+            [.., "has" | "needs", name, "=", count, _] => {
+                return self.read_setting(&format!("{name} = {count}"));
+            }
             _ => {
                 let parts = line.trim_start_matches("From now on: ").split(", ");
                 return parts.filter(|it| self.read_setting(it)).count() > 0;
@@ -103,13 +122,8 @@ impl Student {
 
     fn read_setting(&mut self, setting: &str) -> bool {
         match Vec::from_iter(setting.split(' '))[..] {
-            ["sloppy"] => self.is_sloppy = true,
             [name, "=", count] => {
                 _ = self.counts.insert(name.to_owned(), count.parse().expect("a count"))
-            }
-            ["x", "at", position] => self.key = position.parse().ok(),
-            [node, "at", token] => {
-                _ = self.tokens.insert(node.to_owned(), token.parse().expect("a position"))
             }
             _ => return false,
         }
@@ -119,7 +133,10 @@ impl Student {
     fn walk(&self) -> Vec<String> {
         let Some(key) = self.key else { return self.listed.clone() };
         let mut all = Vec::from_iter(self.tokens.keys().cloned());
-        all.sort_by_key(|node| (self.tokens[node] < key, self.tokens[node]));
+        let is_passed = |token: u64| {
+            token < key || token == key && !self.owns_its_position.expect("a rule for a tie")
+        };
+        all.sort_by_key(|node| (is_passed(self.tokens[node]), self.tokens[node]));
         all
     }
 

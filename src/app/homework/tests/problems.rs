@@ -188,7 +188,9 @@ fn another_answer_changes_neither_the_unanswered_page_nor_the_worksheet() {
             (
                 pages,
                 Vec::from_iter(
-                    paper.into_iter().map(|it| (it.given, it.story, it.asks, it.picture, it.blank)),
+                    paper
+                        .into_iter()
+                        .map(|it| (it.setup, it.given, it.story, it.asks, it.picture, it.blank)),
                 ),
                 answers,
             )
@@ -205,10 +207,9 @@ fn another_answer_changes_neither_the_unanswered_page_nor_the_worksheet() {
 #[test]
 fn a_storys_link_opens_as_a_problem_and_its_run_only_after_the_last_answer() {
     let mut teacher = Browser::with_story(STALE);
-    let Some(Request::CopyLink(own)) = update(&mut teacher.model, TeachMsg::ShareProblem).pop()
-    else {
-        panic!("no link")
-    };
+    let shared = update(&mut teacher.model, TeachMsg::ShareProblem).pop();
+    let Some(Request::ShowProblem(own, key)) = shared else { panic!("no link") };
+    assert_eq!(Vec::from_iter(key.iter().map(|it| &it.answer)), ["4", "0"]);
     for link in
         [own, format!("problem=1&story={STALE}"), format!("{}&problem=1", teacher.model.link())]
     {

@@ -1,7 +1,7 @@
 //! The sheets to print: a worksheet, its key, and the revision sheet.
 
 use super::{Working, button, head};
-use crate::app::homework::{Assignment, HomeworkMsg, Paper, PaperQuestion, Sheet};
+use crate::app::homework::{Assignment, HomeworkMsg, Paper, PaperQuestion, Sheet, StatedSetup};
 use crate::app::{LessonMsg, Listed, Tab};
 use crate::text::page::lesson::unbroken;
 use crate::text::page::{homework, lesson, paper as words};
@@ -81,11 +81,15 @@ fn question(question: &PaperQuestion, number: usize) -> Html {
         .iter()
         .enumerate()
         .map(|(at, text)| html! { <p>{ words::option(at, text) }</p> });
+    let StatedSetup { sentences, ring } = &question.setup;
+    let setup = Some(sentences.join(" ")).filter(|it| !it.is_empty());
+    let given = Vec::from_iter(setup.iter().chain(&question.given));
+    let is_plain = question.picture.is_empty() && ring.is_none();
     html! {
-        <section class={classes!("paper-question", question.picture.is_empty().then_some("is-plain"))} data-testid="paper-question">
+        <section class={classes!("paper-question", is_plain.then_some("is-plain"))} data-testid="paper-question">
             <div>
-                if !question.given.is_empty() {
-                    <div class="paper-given">{ for question.given.iter().map(|line| html! { <p dir="auto">{ line }</p> }) }</div>
+                if !given.is_empty() {
+                    <div class="paper-given">{ for given.iter().map(|line| html! { <p dir="auto">{ *line }</p> }) }</div>
                 }
                 if question.story.is_empty() {
                     <p dir="auto">{ number }{ asks }</p>
@@ -98,6 +102,7 @@ fn question(question: &PaperQuestion, number: usize) -> Html {
                 if question.is_open { <div class="paper-room" data-testid="paper-room"></div> }
             </div>
             { picture }
+            { for ring.as_deref().map(super::ring::on_paper) }
         </section>
     }
 }

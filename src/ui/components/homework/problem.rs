@@ -36,7 +36,8 @@ pub(super) fn page(page: &ProblemPage<'_>, link: &AppLink) -> Html {
                 }
             </div>
             <section class="problem-statement" aria-label={words::STATEMENT} data-testid="statement">
-                <p class="muted" translate="no">{ words::setup(&page.setup) }</p>
+                <p class="problem-say" translate="no">{ page.setup.sentences.join(" ") }</p>
+                { for page.setup.ring.as_deref().map(super::ring::on_screen) }
                 { for page.given.iter().map(line) }
             </section>
             { match &page.stage {
@@ -202,8 +203,8 @@ fn counter(actors: &[String], at: usize, entry: &UseStateHandle<Entry>) -> Html 
     }
 }
 
-fn results(rows: &[ReviewRow], link: &AppLink) -> Html {
-    let row = |row: &ReviewRow| {
+fn results(rows: &[(ReviewRow, Option<&str>)], link: &AppLink) -> Html {
+    let row = |(row, reason): &(ReviewRow, Option<&str>)| {
         let is_right = row.is_right == Some(true);
         let (tag, verdict) = match row.is_right {
             Some(true) => ("tag-good", words::RIGHT),
@@ -218,10 +219,11 @@ fn results(rows: &[ReviewRow], link: &AppLink) -> Html {
                     <span class={classes!("tag", tag)}>{ verdict }</span>
                 </p>
                 if !is_right { <p>{ words::RIGHT_ANSWER }<bdi>{ row.was.clone() }</bdi></p> }
+                if let Some(reason) = reason { <p class="muted" data-testid="problem-reason">{ *reason }</p> }
             </li>
         }
     };
-    let right = rows.iter().filter(|it| it.is_right == Some(true)).count();
+    let right = rows.iter().filter(|it| it.0.is_right == Some(true)).count();
     html! {
         <section class="problem-question">
             <h3 id={HEADING} tabindex="-1" data-testid="problem-score">{ words::score(right, rows.len()) }</h3>

@@ -80,6 +80,10 @@ pub(super) fn form(form: &HomeworkForm<'_>, listed: &[Listed], link: &AppLink) -
 }
 
 fn key(title: &str, rows: &[KeyRow]) -> Html {
+    html! { <div class="set-key"><b dir="auto">{ title }</b>{ key_list(rows) }</div> }
+}
+
+pub(crate) fn key_list(rows: &[KeyRow]) -> Html {
     let row = |row: &KeyRow| {
         html! {
             <li>
@@ -88,12 +92,7 @@ fn key(title: &str, rows: &[KeyRow]) -> Html {
             </li>
         }
     };
-    html! {
-        <div class="set-key">
-            <b dir="auto">{ title }</b>
-            <ol>{ for rows.iter().map(row) }</ol>
-        </div>
-    }
+    html! { <ol>{ for rows.iter().map(row) }</ol> }
 }
 
 fn earlier(number: usize, assignment: &Assignment, link: &AppLink) -> Html {
