@@ -8,7 +8,7 @@ mod values;
 
 pub(crate) use line::{Context, Line, Phrase, start};
 pub(crate) use values::{
-    Setting, Style, is_bare_client, is_reserved, length, named_settings, network, quoted, settings,
+    Setting, Style, is_bare_client, is_reserved, length, named_settings, network, quoted,
 };
 
 use strum::{EnumString, VariantArray};

@@ -194,7 +194,7 @@ pub(crate) enum Setting {
 }
 
 /// Lists the settings of `after` that `before` doesn't have.
-pub(crate) fn settings(before: &Policy, after: &Policy) -> Vec<String> {
+pub(super) fn settings(before: &Policy, after: &Policy) -> Vec<String> {
     named_settings(before, after).into_iter().map(|it| it.1).collect()
 }
 
