@@ -17,8 +17,12 @@ impl Solver<'_> {
         let measurement = self.measurement(question.steps.end, picked, &scope);
         let world = &*measurement.world;
         match &measure {
-            StoryMeasure::Read(request) | StoryMeasure::Success(request) => {
-                Some(Question::Reply(measurement.finished(request).ok()?.op))
+            StoryMeasure::Read(get) => Some(Question::Reply(measurement.finished(get).ok()?.op)),
+            StoryMeasure::Success(request) => {
+                let request = measurement.finished(request).ok()?;
+                // For a get that succeeds, **Why?** explains the value instead.
+                (request.is_write() || !request.is_acknowledged())
+                    .then_some(Question::Reply(request.op))
             }
             StoryMeasure::Clock(write) => Some(Question::Clock(measurement.write(write).ok()?.op)),
             StoryMeasure::Held(node) => {

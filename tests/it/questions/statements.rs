@@ -169,7 +169,7 @@ fn only_a_solution_has_the_reason_and_it_is_that_of_the_questions_moment() {
     let story = "3 nodes, W = 3, R = 1, strict\nKill C\nAlice puts 1 via A\n\
         Ask: Saved?\nAnswer: whether Alice's put is saved before the next step\n\
         Ask: Held?\nAnswer: what C holds before the next step\n\
-        Restart C\nBob puts 2 via A\nAsk: Smallest?\nAnswer: the smallest R";
+        Restart C\nBob puts 2 via A\nBob gets via A\nAsk: Read?\nAnswer: whether Bob's get succeeds";
     let problem = StoryProblem::read(story).expect("a problem");
     let [Some(saved), Some(held), None] = problem.reasons() else {
         panic!("{:?}", problem.reasons())
