@@ -207,7 +207,7 @@ fn is_during_request(step: &RecordedStep) -> bool {
 fn fault_of(line: &TeacherLine, next: Option<&RecordedStep>) -> Option<String> {
     if line.is_stop() && line.text.is_empty() {
         Some(words::no_words(line.label.into()))
-    } else if line.is_stop() && line.after > 0 && next.is_some_and(is_during_request) {
+    } else if line.is_stop() && line.after > 0 && next.is_some_and(|it| it.target().is_some()) {
         Some(words::STOP_DURING_REQUEST.to_owned())
     } else if line.label == LineLabel::View && line.view().is_none() {
         Some(words::unknown_view(&line.text))

@@ -6,6 +6,7 @@
 mod cues;
 pub(super) mod demo;
 pub(crate) mod notes;
+mod one_part;
 pub(crate) mod plan;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod poster;

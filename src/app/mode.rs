@@ -19,6 +19,10 @@ pub(super) enum Mode {
 }
 
 impl Mode {
+    pub(super) fn is_workbench(&self) -> bool {
+        matches!(self, Self::Workbench)
+    }
+
     pub(super) fn is_lesson(&self) -> bool {
         matches!(self, Self::Lesson(_))
     }

@@ -9,6 +9,7 @@ mod lessons;
 mod new_run;
 mod open;
 mod page;
+mod presenting;
 mod share;
 mod teaching;
 
@@ -32,6 +33,7 @@ use crate::app::teach::desk::Desk;
 use crate::app::time_travel::play::RunPlayer;
 use crate::app::time_travel::travel::Reviser;
 use crate::app::{ExportSettings, Snapshot};
+use presenting::Presented;
 
 #[derive(Debug)]
 pub struct Model {
@@ -41,6 +43,7 @@ pub struct Model {
     /// Where to resume a prepared lecture run after the user has tried a change. It's kept in the model, not with that run,
     /// because switching systems replaces the run.
     pub(super) bookmark: Option<Bookmark>,
+    pub(super) presented: Option<Presented>,
     pub(super) ring_form: RingForm,
     pub(super) clocks_form: ClocksForm,
     pub(super) history_form: HistoryForm,
@@ -66,6 +69,7 @@ impl Model {
             run,
             replaced: None,
             bookmark: None,
+            presented: None,
             ring_form: RingForm::default(),
             clocks_form: ClocksForm::default(),
             history_form: HistoryForm::default(),

@@ -199,6 +199,8 @@ pub enum FileMsg {
     Share,
     /// Copies a link without the teacher's speaker notes and comments.
     ShareWithStudents,
+    /// Says that the user has turned the presenter view on or off. In it, a story with stops plays as a lecture.
+    Present(bool),
     /// Shows the share link as a QR code.
     ShowCode,
     Exports(ExportMsg),

@@ -128,6 +128,8 @@ impl OpenRun {
         self.selection.offers_settings =
             !self.mode.is_first_minute() && !self.mode.is_lesson() && !self.selection.is_figure;
         let is_demo_asking = self.cues().hides_verdict() && !self.shows_own_history();
+        self.selection.shows_only_facts =
+            self.cues().shows_only_facts() && !self.shows_own_history();
         self.selection.hides_verdict =
             self.mode.hides_verdict(self.document.world()) || is_demo_asking;
         let shop = self.document.history().edge_world().shop();

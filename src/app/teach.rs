@@ -12,16 +12,13 @@ use crate::notes::Notes;
 use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
-use crate::app::state::header::Reader;
 use crate::app::time_travel::naming::command_name;
 use crate::app::{FileMsg, Keep, LessonMsg, Msg, Request, Tone};
 use crate::load::FileKind;
 
 use crate::link::{self, Opens, TeachingLink, TeachingPage};
 use crate::scenario::format::File;
-use crate::scenario::{self, CommandLog, json};
-use crate::sim::history::History;
-use crate::sim::story::{PlayedStory, with_replies};
+use crate::scenario::{self, json};
 use crate::text::page::{homework, problem, teach as words};
 use crate::text::{self};
 use desk::{Desk, StoredDraft};
@@ -126,23 +123,6 @@ impl Teacher<'_> {
         self.show_page(TeachingPage::Draft);
     }
 
-    /// Returns a run as a file that opens in the current view.
-    fn file_of(&self, run: &History, story: Option<&PlayedStory>) -> File {
-        let view = Some(self.run.selection.view).filter(|view| *view != Default::default());
-        let header = self.run.document.header().with_current_text(run, story);
-        let file = header.file(&CommandLog::of(run), story, Reader::Anyone);
-        File { view, about: None, lesson: None, ..file }
-    }
-
-    /// Returns the run and its editable list of steps as a file. Pending requests are played to their replies first, since
-    /// the teacher may not have waited for them.
-    fn whole_file(&self) -> Option<File> {
-        let run = with_replies(
-            self.run.document.history().copy_of(self.run.document.history().position())?,
-        );
-        Some(self.file_of(&run, self.run.story_to_save().as_deref()))
-    }
-
     fn open_in_form(&mut self, text: &str) {
         let opens = if FileKind::of(text) == FileKind::Link {
             link::read(text).map(|it| it.opens)
@@ -189,7 +169,7 @@ impl Teacher<'_> {
                 let run = self.run.document.history();
                 let actions = Vec::from_iter(run.commands().iter().map(|it| command_name(run, it)));
                 let title = if title.is_empty() { words::own_run(&actions) } else { title };
-                self.add_file(Source::Run, self.whole_file(), &title)
+                self.add_file(Source::Run, self.run.file_for_part(), &title)
             }
         }
     }

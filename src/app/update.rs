@@ -18,7 +18,9 @@ use crate::app::state::header::Reader;
 use crate::app::time_travel::overlay::fit_window_to_explanation;
 use crate::app::time_travel::play::{OPENED_IN_A_BEAT, OPENED_IN_A_FRAME};
 use crate::app::time_travel::window::Window;
-use crate::app::{BrowserFailure, LoadMsg, Model, ReplayMsg, ShopMsg, WaitMsg, WhyMsg, WindowMove};
+use crate::app::{
+    BrowserFailure, ExportPreview, LoadMsg, Model, ReplayMsg, ShopMsg, WaitMsg, WhyMsg, WindowMove,
+};
 use crate::check::why::Question;
 use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;
@@ -439,10 +441,12 @@ impl Model {
             FileMsg::ReturnTo(place) => self.return_to(&place),
             FileMsg::Share => self.share(),
             FileMsg::ShareWithStudents => self.share_with_students(),
+            FileMsg::Present(true) => self.present_story(),
+            FileMsg::Present(false) => self.end_presenting(),
             FileMsg::ShowCode => {
                 // The QR code covers the stage.
                 self.run.playback.pause();
-                self.outbox.requests.push(Request::ShowCode(self.shortest_link()));
+                self.outbox.requests.push(Request::ShowCode(self.link_for_class()));
             }
             FileMsg::Exports(msg) => {
                 self.run.playback.pause();
@@ -452,6 +456,8 @@ impl Model {
                     self.history_form.focus(&self.run),
                     self.run.document.header().scenario().caption(),
                 );
+                let omission = self.unplayed_line().map(text::page::export::stops_before);
+                let preview = preview.map(|it| ExportPreview { omission, ..it });
                 self.outbox.requests.extend(preview.map(Request::Exports));
             }
             FileMsg::Embed => self.outbox.requests.push(Request::ShowEmbed(self.embed_link())),

@@ -1,7 +1,7 @@
 //! What a lesson's step is about. The stage shows that, instead of the last step's result.
 
 use super::{HistoryFocus, Load, Omissions, ScalePlot};
-use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::ids::{ClientId, NodeId, OpId};
 use crate::sim::command::{Command, Invocation};
 use crate::sim::traffic::{LatencyGoal, Traffic};
 use crate::stage_view::{Chart, StageView};
@@ -71,6 +71,8 @@ impl Purpose {
 pub(crate) struct Focus {
     /// The commands that the lesson step has yet to issue.
     pub upcoming: Vec<Command>,
+    /// The clients that act before a story's next stop. They have a lane before they do.
+    pub expected_clients: Vec<ClientId>,
     /// The number of requests that were sent before this lesson step and its setup began.
     pub earlier_requests: u32,
     /// The first trace event after the setup of the current lesson step or puzzle has played.

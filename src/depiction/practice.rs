@@ -72,6 +72,8 @@ pub enum Withheld {
     Order,
     R,
     W,
+    /// The page hides whether every read quorum meets every write quorum.
+    Overlap,
     /// The cluster's picture hides how many replicas can be down.
     Failures,
     /// The cluster's picture hides which sides of a partition have a quorum.

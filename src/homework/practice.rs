@@ -51,7 +51,7 @@ impl Exercise {
             Withheld::Order | Withheld::Hashes => [false; 3],
             Withheld::R => [true, is_answered, true],
             Withheld::W => [true, true, is_answered],
-            Withheld::Failures | Withheld::Sides => [true; 3],
+            Withheld::Overlap | Withheld::Failures | Withheld::Sides => [true; 3],
             Withheld::Value => [true, true, false],
         }
     }

@@ -45,6 +45,8 @@ const LINES_MAX: usize = 300;
 #[derive(Debug, Default)]
 pub struct DepictionCache {
     index: Option<TraceIndex>,
+    /// What the last selection's field of this name was. The index and the views' caches depend on it.
+    shows_only_facts: bool,
     views: ViewCache,
     strip: StripCache,
     extras: Extras,
@@ -237,6 +239,10 @@ impl DepictionCache {
     fn make_step(&mut self, view: &View<'_>, before: Option<&Stage>) -> StepPicture {
         let View { history, time: now, selection } = *view;
         let world = history.world();
+        if self.shows_only_facts != selection.shows_only_facts {
+            self.shows_only_facts = selection.shows_only_facts;
+            (self.index, self.timeline, self.views) = Default::default();
+        }
         let mut index = self.take_index(history);
         index.withholds_verdicts = self.extras.purpose.is_lesson()
             || selection.hides_verdict
@@ -246,7 +252,11 @@ impl DepictionCache {
         let key = key_on_stage(world, selection);
 
         let versions = self.live_versions(&index, view, key);
-        let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
+        let lost_ops = if index.interprets {
+            lost_writes(&index.ledger, world, world.now(), key)
+        } else {
+            Vec::new()
+        };
         let live = &versions;
         let lost = &lost_ops[..];
         let extras = &self.extras;
@@ -344,7 +354,9 @@ impl DepictionCache {
             Some(index) if !index.is_for_other_branch(history) => index,
             _ => {
                 self.strip = StripCache::default();
-                TraceIndex::new(history)
+                let mut index = TraceIndex::new(history);
+                index.interprets = !self.shows_only_facts;
+                index
             }
         };
         index.extend(history);

@@ -164,6 +164,7 @@ impl ClientCards<'_> {
         let is_seat =
             ended.key == self.key && seat_number(self.world.names().key(ended.key)).is_some();
         if is_seat
+            && self.index.interprets
             && self.index.ledger.get(ended.op).is_some_and(|put| self.live.has_overwritten(put))
         {
             return CardText::of(page::seat::OVERWRITTEN.map(String::from).into(), CardTone::Bad);
@@ -176,11 +177,9 @@ impl ClientCards<'_> {
             RequestOutcome::Unknown => (ClientResult::Ended(kind, outcome), CardTone::Warning),
             _ => (ClientResult::Ended(kind, outcome), CardTone::Bad),
         };
-        let saved = self
-            .index
-            .ledger
-            .get(ended.op)
-            .filter(|_| tone == CardTone::Good && !self.purpose.is_lesson());
+        let saved = self.index.ledger.get(ended.op).filter(|_| {
+            tone == CardTone::Good && self.index.interprets && !self.purpose.is_lesson()
+        });
         let returned = saved.map(|it| returned_items(&self.index.ledger, it)).unwrap_or_default();
         if !returned.is_empty() {
             let text = CardText::of(page::pieces::came_back(&returned), CardTone::Warning);
@@ -220,7 +219,8 @@ impl ClientCards<'_> {
             return CardText { carts, ..text };
         }
         let result = page::client_result(&ClientResult::Found(carts.len()), "");
-        let tone = if carts.len() > 1 { CardTone::Warning } else { CardTone::Good };
+        let is_conflict = carts.len() > 1 && self.index.interprets;
+        let tone = if is_conflict { CardTone::Warning } else { CardTone::Good };
         CardText { carts, needs_value: true, ..CardText::of(result, tone) }
     }
 

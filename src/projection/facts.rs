@@ -174,6 +174,9 @@ impl Facts {
                 row.days_away = days_away(moment, row.glyph.id);
             }
         }
+        if !index.interprets {
+            facts.hide_lacks();
+        }
         facts.fit_to(selection.view, extras.purpose);
         facts
     }
@@ -192,6 +195,13 @@ impl Facts {
     fn hide_clocks(&mut self) {
         for cart in self.nodes.iter_mut().flat_map(|row| &mut row.carts) {
             cart.value.clock = None;
+        }
+    }
+
+    /// Removes the status of each node whose copy is behind. That a node has no copy stays, because nothing else shows it.
+    fn hide_lacks(&mut self) {
+        for row in self.nodes.iter_mut().filter(|row| !row.carts.is_empty()) {
+            row.glyph.status.take_if(|it| matches!(it, NodeStatus::Lacks { .. }));
         }
     }
 

@@ -14,7 +14,7 @@ mod stand_ins;
 mod visit;
 mod wait;
 
-pub(crate) use sources::{Highlight, Medium, Occasion, Sources};
+pub(crate) use sources::{Highlight, LastCue, Medium, Occasion, Sources};
 pub(crate) use wait::{lapses_of_wait, wait_under_way};
 
 use super::trace_index::{Pin, Subject, TraceIndex};
@@ -106,6 +106,23 @@ impl<'a> Headlines<'a> {
     /// Returns the headline about a request's result, even if another headline has replaced it.
     pub fn of_request(self, op: OpId) -> Option<Headline> {
         self.index.pins.result_of(op).map(|pin| self.of_pin(pin))
+    }
+
+    /// Returns a headline that says what `cue` did, and what the latest of its clients was told.
+    fn of_cue(self, cue: &LastCue) -> Headline {
+        let world = self.history.world();
+        let requests = self.index.ledger.before(world.next_op());
+        let results = requests
+            .filter(|it| it.op >= cue.first_request)
+            .filter_map(|it| self.index.pins.result_of(it.op));
+        let latest = results.filter(|it| it.event < world.trace_length()).max_by_key(|it| it.event);
+        let text = match latest {
+            Some(result) => {
+                format!("{} {}", cue.steps, page::workbench::split(&result.text).0).into()
+            }
+            None => Rc::clone(&cue.steps),
+        };
+        Headline { text, tone: CardTone::Idle, question: None, cure: None }
     }
 
     /// Returns the headline about the key's latest lost write or lost update.

@@ -105,6 +105,8 @@ pub struct TraceIndex {
     /// Whether the picture hides the checkers' verdicts on reads, such as "stale". A lesson or a question may ask the
     /// learner for them.
     pub(super) withholds_verdicts: bool,
+    /// False if the index has only what was done. No read is then stale, no write lost, and no versions are in conflict.
+    pub(super) interprets: bool,
     /// One entry for each message, sorted by message ID.
     pub tracks: Vec<Track>,
     /// Whether a partition is in effect.
@@ -193,6 +195,7 @@ impl TraceIndex {
             revivals: BTreeSet::new(),
             skipped_hints: BTreeMap::new(),
             withholds_verdicts: false,
+            interprets: true,
             tracks: Vec::new(),
             members: members::MemberChanges::default(),
             handovers: handovers::Handovers::default(),

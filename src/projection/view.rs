@@ -44,6 +44,9 @@ pub struct Selection {
     pub is_figure: bool,
     /// Whether the Versions view hides its verdict and its rule. It does so while a lesson waits for the learner's answer.
     pub hides_verdict: bool,
+    /// Whether the page says only what was done, because the class has a question to answer. It then calls nothing stale,
+    /// lost, old or in conflict.
+    pub shows_only_facts: bool,
     /// What the stage must not show, because an open practice question asks for it.
     pub withheld: Option<Withheld>,
     pub node: Option<u16>,
@@ -113,6 +116,7 @@ impl Default for Selection {
             offers_settings: false,
             is_figure: false,
             hides_verdict: false,
+            shows_only_facts: false,
             withheld: None,
             node: None,
             message: None,

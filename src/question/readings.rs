@@ -126,7 +126,7 @@ impl Reader<'_> {
             Moment::Here => {
                 let mut end = self.lines[self.answer].after.clamp(start, steps.len());
                 // A message's line belongs to the request above it.
-                while end > start && steps.get(end).is_some_and(super::is_during_request) {
+                while end > start && steps.get(end).is_some_and(|it| it.target().is_some()) {
                     end += 1;
                 }
                 Scope { has_fixed_end: true, ..Scope::of(start..end) }

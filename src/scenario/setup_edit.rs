@@ -369,6 +369,10 @@ impl Scenario {
         self.has_words_of_script |= earlier.describes_steps();
     }
 
+    pub(crate) fn remove_title(&mut self) {
+        self.head.title = None;
+    }
+
     /// Adds a client that the script doesn't use. The name must be valid and free.
     pub(crate) fn add_client(&mut self, name: &Rc<str>) {
         self.head.clients.get_or_insert_default().push(name.to_string());

@@ -121,7 +121,7 @@ pub(crate) const ANSWER_WITHOUT_ASK: &str =
     "this answer has no question; put an “Ask:” line above it";
 pub(crate) const SECOND_ANSWER: &str =
     "a question has one answer; put another “Ask:” line above this one";
-pub(crate) const STOP_DURING_REQUEST: &str = "the story can't stop here, because the next line happens during a request; move this line above the request, or further down";
+pub(crate) const STOP_DURING_REQUEST: &str = "the story can't stop here, because the next line is about a message of the request above; move this line above that request, or further down";
 pub(crate) const NO_KEYS: &str = "the story has no key yet; add a put, or a line such as “x at 25”";
 pub(crate) const NEEDS_CLOCKS: &str = "this write has no vector clock; use Dynamo or Riak without “last write wins”, or ask what a client reads";
 pub(crate) const OTHER_KEYS: &str =

@@ -235,7 +235,7 @@ impl Component for App {
             PageMsg::Show(shown) => self.show(shown, context),
             PageMsg::LinkDraft(draft) => self.link_draft = draft,
             PageMsg::PartitionDraft(draft) => self.partition_draft = draft,
-            PageMsg::Present(presents) => self.present(presents),
+            PageMsg::Present(presents) => self.present(presents, context),
             PageMsg::Notes(msg) => self.update_notes(msg, context),
             PageMsg::CloseCode => self.close_code(),
             PageMsg::Details(has_details) => {

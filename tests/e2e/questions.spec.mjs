@@ -43,6 +43,22 @@ test('a clicker shows each question before its answer, and any stop is one press
   await expect(headline).toContainText('Which vector');
 });
 
+test('Present plays a story from its first stop, fits a phone, and gives the story back', async ({ page }) => {
+  await open(page, { fragment, calm: true });
+  await page.keyboard.press('v');
+  await expect(page.locator('.caption-text')).toHaveText('Both have seen <b>D1</b>.');
+  await axe(page);
+  const lecture = new URL(page.url()).hash.slice(1);
+  await page.keyboard.press('v');
+  await expect(page.getByTestId('line-result').first()).toHaveText('Sx:1 Sz:1');
+  await expect(page).not.toHaveURL(/lecture=/);
+
+  const student = await page.context().newPage();
+  await open(student, { fragment: lecture, viewport: 'phone', calm: true });
+  const [cue, bar] = await Promise.all([student.getByTestId('cue').boundingBox(), student.locator('.bar-ask').boundingBox()]);
+  expect(cue.y + cue.height).toBeLessThan(bar.y);
+});
+
 test('a link says that it has notes, and Share inside a lecture has none', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const copied = () => page.evaluate(() => navigator.clipboard.readText());

@@ -234,7 +234,6 @@ fn a_question_that_could_be_marked_wrongly_is_refused_on_its_line() {
         ("5 nodes, sloppy\nAsk: ?\n>Answer: how many may be down for puts", "strict"),
         ("MySQL\nAsk: ?\n>Answer: the smallest R", "Dynamo"),
         ("3 nodes\nAlice puts 1\nAsk: ?\n>Answer: the clock of 1", "via"),
-        ("Alice puts 1\n>Ask: ?\nAnswer: the smallest R\nMeanwhile: Bob gets", "above"),
         (
             "Alice puts 1 via A\n>Say: Look.\nDrop the write to C\nAsk: ?\nAnswer: the smallest R",
             "above",

@@ -4,6 +4,7 @@ mod course;
 mod form;
 mod notes;
 mod parts;
+mod presenting;
 mod problems;
 mod released;
 mod sharing;

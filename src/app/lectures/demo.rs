@@ -1,6 +1,6 @@
 //! Plays a demo: a run that opens on a question, and waits for the lecturer before each cue.
 
-use super::cues::own_cues;
+use super::cues::{labels, own_cues};
 use super::screens::{Screens, place_after};
 use crate::app::Panel;
 use crate::app::document::Document;
@@ -14,7 +14,7 @@ use crate::app::state::playback::PlaybackState;
 use crate::app::state::run::Opening;
 use crate::app::time_travel::play::RunPlayer;
 use crate::projection::Selection;
-use crate::scenario::{Scenario, TeacherLine};
+use crate::scenario::Scenario;
 use crate::sim::history::Cursor;
 use crate::sim::history::History;
 use crate::sim::story::Stop;
@@ -24,22 +24,21 @@ use std::rc::Rc;
 
 /// Returns where a teacher's own run pauses, the label of each cue, and its screens. It opens on its first stop, so the steps
 /// above that have played already.
-fn own_script(scenario: &Scenario, run: &History) -> (Vec<Stop>, Vec<Rc<str>>, Screens) {
-    let lines = scenario.lines();
-    if !lines.iter().any(TeacherLine::is_stop) {
-        let (mut pauses, labels) = own_cues(run, &[]);
-        pauses.push(Stop::at_edge(run));
-        return (pauses, labels, Screens::default());
-    }
-    let played = scenario.story_of(run);
+fn own_script(scenario: &Scenario, run: &History) -> (Vec<Stop>, Vec<Vec<String>>, Screens) {
+    let (lines, played) = (scenario.lines(), scenario.story_of(run));
     let stops = Vec::from_iter(
         lines.iter().filter(|it| it.is_stop()).map(|it| place_after(it.after, run, &played)),
     );
-    let (mut pauses, mut labels) = own_cues(run, &stops);
-    let first = pauses.partition_point(|it| *it < stops[0]);
+    let mut pauses = own_cues(run, &stops);
+    pauses.retain(|pause| stops.first().is_none_or(|first| pause >= first));
     pauses.push(Stop::at_edge(run));
-    let screens = Screens::of(lines, &pauses[first..], run, &played);
-    (pauses.split_off(first), labels.split_off(first), screens)
+    let screens = if stops.is_empty() {
+        Screens::default()
+    } else {
+        Screens::of(lines, &pauses, run, &played)
+    };
+    let labels = labels(run, &played, &pauses);
+    (pauses, labels, screens)
 }
 
 /// Plays the demo on the stage, cue by cue.
@@ -76,7 +75,11 @@ impl DemoPlayer<'_> {
         let (stops, labels, screens) = match slot.built_in() {
             Some(demo) => {
                 let stops = demo.cues_ms.iter().map(before).chain([Stop::at_edge(run)]).collect();
-                (stops, demo.labels.iter().map(|it| Rc::from(*it)).collect(), Screens::default())
+                (
+                    stops,
+                    demo.labels.iter().map(|it| vec![(*it).to_owned()]).collect(),
+                    Screens::default(),
+                )
             }
             None => own_script(self.document.header().scenario(), run),
         };

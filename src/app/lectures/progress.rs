@@ -5,8 +5,10 @@ use crate::app::document::Document;
 use crate::app::lectures::state::{Bookmark, DemoPanel, DemoState, OpenDemo};
 use crate::app::mode::Mode;
 use crate::app::visit::Visit;
-use crate::depiction::Withheld;
-use crate::depiction::{Focus, LectureCard, Omit};
+use crate::checked::narrow;
+use crate::depiction::{Focus, LectureCard, Omit, Withheld};
+use crate::dynamo::ids::{ClientId, OpId};
+use crate::projection::headline::LastCue;
 use crate::sim::command::Command;
 use crate::sim::story::{Stop, WhatIf};
 use crate::text::log;
@@ -58,14 +60,51 @@ impl<'a> Cues<'a> {
             .map(|it| &it.screens)
     }
 
+    pub(in crate::app) fn answer(&self) -> Option<Rc<str>> {
+        self.waiting_screens()?.answer()
+    }
+
     pub(in crate::app) fn withheld(&self) -> Option<Withheld> {
         self.waiting_screens()?.withheld()
     }
 
     /// Returns true if a verdict in the picture could answer the demo's question.
     pub(in crate::app) fn hides_verdict(&self) -> bool {
-        self.demo_question().is_some()
-            || self.scripted_demo().is_some_and(|it| it.screens.asks_order_soon())
+        self.asking_demo().is_some() || self.shows_only_facts()
+    }
+
+    /// Returns true while nothing may interpret a teacher's story, because the class has a question to answer.
+    pub(in crate::app) fn shows_only_facts(&self) -> bool {
+        match self.scripted_demo() {
+            Some(demo) => demo.screens.awaits_answer(self.waiting_screens().is_some()),
+            // The story will return to its question with the lecturer's change.
+            None => {
+                self.has_what_if() && self.demo.is_some_and(|it| it.screens.awaits_answer(true))
+            }
+        }
+    }
+
+    /// Returns the cue that is playing or has just played, if the headline may only say what it did.
+    pub(in crate::app) fn last_cue(&self) -> Option<LastCue> {
+        let demo = self.scripted_demo().filter(|_| self.shows_only_facts())?;
+        let here = self.document.here();
+        let has_begun = |cue: &Stop| *cue < here || *cue == here && demo.until.is_some();
+        let cue = demo.stops[..demo.labels.len()].iter().rposition(has_begun)?;
+        let earlier = self.document.history().commands().iter();
+        let earlier = earlier.take_while(|it| it.after < demo.stops[cue].cursor);
+        let first_request = OpId(narrow(earlier.filter(|it| it.command.takes_op()).count()));
+        Some(LastCue { steps: words::steps(&demo.labels[cue]).into(), first_request })
+    }
+
+    /// Lists the clients that act before the next stop of a teacher's story.
+    fn expected_clients(&self) -> Vec<ClientId> {
+        let Some(demo) = self.demo.filter(|it| !it.screens.all.is_empty()) else {
+            return Vec::new();
+        };
+        let end = demo.screens.cue_of_next_stop().map(|cue| demo.stops[cue]);
+        let steps =
+            demo.script.iter().take_while(|it| end.is_none_or(|end| Stop::before(it) < end));
+        steps.filter_map(|it| Some(it.command.request()?.client)).collect()
     }
 
     /// Returns the demo if it waits on a question.
@@ -83,7 +122,7 @@ impl<'a> Cues<'a> {
     /// Returns what the cluster's picture shows and omits in a lecture demo. While the opening question is up, the picture
     /// shows the requests that it asks about, and hides the setup's requests.
     pub(in crate::app) fn demo_focus(&self) -> Focus {
-        let mut focus = Focus::default();
+        let mut focus = Focus { expected_clients: self.expected_clients(), ..Focus::default() };
         focus.omitted.add_if(Omit::Merge, self.has_cue_ahead());
         let stops = self
             .asking_demo()
@@ -140,7 +179,7 @@ impl<'a> Cues<'a> {
         visit: Option<&Visit>,
     ) -> Option<DemoPanel> {
         let way_back = self.way_back(bookmark);
-        let question = self.demo_question().or_else(|| self.waiting_screens()?.answer());
+        let question = self.demo_question().or_else(|| self.answer());
         let is_unsaved = way_back.as_ref().is_some_and(|it| it.slot.is_in_lecture);
         let unsaved = if is_unsaved { Some(words::NOT_SAVED.to_owned()) } else { None };
         let Some(demo) = self.demo else {
@@ -172,11 +211,15 @@ impl<'a> Cues<'a> {
             Some(cue) if self.document.has_acted_between(demo.stops[cue], here) => {
                 DemoState::Waiting(words::RESUME.into())
             }
-            Some(cue) => DemoState::Waiting(Rc::clone(&demo.labels[cue])),
+            Some(cue) => DemoState::Waiting(words::cue(&demo.labels[cue]).into()),
             None => DemoState::Over,
         };
         let begun = cue.map_or(usize::MAX, |cue| cue + usize::from(state == DemoState::Playing));
         let mut remarks = self.remarks_on_changes(demo, begun, &state);
+        if let Some(cue) = cue.filter(|_| self.asking_demo().is_some() && next.is_none()) {
+            let end = demo.screens.cue_of_answer().unwrap_or(cue + 1);
+            remarks.extend(words::then(&demo.labels[cue..end.max(cue)].concat()));
+        }
         if state == DemoState::Over {
             remarks.extend(demo.contrast.clone());
         }

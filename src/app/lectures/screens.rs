@@ -1,7 +1,7 @@
 //! What the class sees of a teacher's story between two presses: its stops, its results and its answers.
 
 use crate::depiction::{StageView, Withheld};
-use crate::question::{Review, Solver, StoryMeasure};
+use crate::question::{Review, Solver, StoryMeasure, StoryQuestion};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{LineLabel, TeacherLine};
 use crate::sim::history::History;
@@ -94,9 +94,15 @@ impl Screens {
         screens
     }
 
-    /// Works the answers out for a run that may have the lecturer's changes.
-    pub fn solve(&mut self, solver: &Solver<'_>) {
-        self.review = solver.review_again(&self.review, &self.lines);
+    /// Works the answers out for a run that may have the lecturer's changes. Returns the index of the screen of the first
+    /// question whose answer has changed.
+    pub fn solve(&mut self, solver: &Solver<'_>) -> Option<usize> {
+        let review = solver.review_again(&self.review, &self.lines);
+        let before = std::mem::replace(&mut self.review, review);
+        let answer = |it: &StoryQuestion| Some(it.solution.as_ref().ok()?.right.answer.clone());
+        let mut both = before.questions.iter().zip(&self.review.questions);
+        let (changed, _) = both.find(|(old, new)| answer(old) != answer(new))?;
+        self.all.iter().position(|it| it.shows == Shows::Stop(changed.ask))
     }
 
     pub fn current(&self) -> Option<Screen> {
@@ -165,6 +171,7 @@ impl Screens {
     pub fn withheld(&self) -> Option<Withheld> {
         match self.measure_at(&self.current()?)? {
             StoryMeasure::Replicas => Some(Withheld::Replicas),
+            StoryMeasure::Overlap => Some(Withheld::Overlap),
             StoryMeasure::Order(..) => Some(Withheld::Order),
             StoryMeasure::Quorum(QuorumWord::SmallestR) => Some(Withheld::R),
             StoryMeasure::Quorum(QuorumWord::SmallestW) => Some(Withheld::W),
@@ -172,11 +179,50 @@ impl Screens {
         }
     }
 
-    /// Returns true if the class is about to be asked how two versions compare. The picture would say so once both exist.
-    pub fn asks_order_soon(&self) -> bool {
+    fn is_question(&self, screen: &Screen) -> bool {
+        matches!(screen.shows, Shows::Stop(line) if self.lines[line].label == LineLabel::Ask)
+    }
+
+    /// Returns true if a question is open, or the run is leading up to one. `is_waiting` is false while the steps below the
+    /// shown screen play.
+    pub fn awaits_answer(&self, is_waiting: bool) -> bool {
         let Some(current) = self.current() else { return false };
-        let mut coming = self.all[self.shown..].iter().take_while(|it| it.cue <= current.cue + 1);
-        coming.any(|it| matches!(self.measure_at(it), Some(StoryMeasure::Order(..))))
+        let (seen, later) = self.all.split_at(self.shown + 1);
+        let is_open = |it: &Screen| matches!(it.shows, Shows::Answer(ask) if seen.iter().any(|it| it.shows == Shows::Stop(ask)));
+        if is_waiting && self.is_question(&current) || later.iter().any(is_open) {
+            return true;
+        }
+        let is_remark = |it: &&Screen| matches!(it.shows, Shows::Stop(_)) && !self.is_question(it);
+        let mut later = later.iter();
+        let next = match current.shows {
+            Shows::Answer(_) if is_waiting => later.next(),
+            Shows::Stop(_) if is_waiting => later.find(|it| !is_remark(it)),
+            _ => later.skip_while(|it| it.shows == Shows::Result).find(|it| !is_remark(it)),
+        };
+        next.is_some_and(|it| self.is_question(it))
+    }
+
+    /// Returns the index of the pause at which the next stop is shown that has steps above it.
+    pub fn cue_of_next_stop(&self) -> Option<usize> {
+        let (current, later) = self.all.get(self.shown..)?.split_first()?;
+        let own = self.all[..=self.shown].iter().rfind(|it| matches!(it.shows, Shows::Stop(_)));
+        let stops = later.iter().filter(|it| matches!(it.shows, Shows::Stop(_)));
+        stops.map(|it| it.cue).find(|cue| *cue > own.unwrap_or(current).cue)
+    }
+
+    /// Returns the index of the pause at which the next answer is shown.
+    pub fn cue_of_answer(&self) -> Option<usize> {
+        let mut later = self.all.iter().skip(self.shown + 1);
+        let next = later.find(|it| it.shows != Shows::Result)?;
+        matches!(next.shows, Shows::Answer(_)).then_some(next.cue)
+    }
+
+    /// Returns the index of the screen of the story's last question, if no question is left to answer.
+    pub fn last_question(&self) -> Option<usize> {
+        let last = self.all.iter().rposition(|it| self.is_question(it))?;
+        let mut later = self.all[self.shown + 1..].iter();
+        let is_over = last < self.shown && !later.any(|it| matches!(it.shows, Shows::Answer(_)));
+        is_over.then_some(last)
     }
 
     /// Returns the speaker notes of the shown screen's stop. The first stop also has those above it.

@@ -95,8 +95,8 @@ impl Slot {
 pub(in crate::app) struct OpenDemo {
     pub slot: Rc<Slot>,
     pub question: Rc<str>,
-    /// The label of each cue.
-    pub labels: Vec<Rc<str>>,
+    /// The steps of each cue, in words.
+    pub labels: Vec<Vec<String>>,
     /// The demo's scripted commands. Any other command in the run came from the lecturer.
     pub script: Vec<Logged>,
     /// Where playback stops: right before each cue, and at the end.
@@ -122,7 +122,7 @@ pub(in crate::app) struct OpenDemo {
     pub screens: Screens,
 }
 
-/// The texts that a demo shows after the lecturer has changed its rules.
+/// The texts that a demo shows after the lecturer has changed its rules, or anything in a teacher's story.
 #[derive(Debug)]
 pub(in crate::app) struct NewRule {
     pub question: Rc<str>,

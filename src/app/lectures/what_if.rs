@@ -124,7 +124,7 @@ impl DemoPlayer<'_> {
         let clock_cue = screen_cue.or(made_in).unwrap_or(demo.stops.len().saturating_sub(2));
         add_what_ifs(&mut story, self.document.history(), &own, [cue, clock_cue]);
         let clocks = story.replaced_clocks();
-        if story.setup == demo.written.setup && story.what_if_count() == 0 {
+        if story.setup == demo.written.setup && story.what_ifs().next().is_none() {
             self.player().load_history(Rc::clone(&demo.written), original.history, SimTime::ZERO);
             self.begin_demo(demo.slot);
             self.document.edit(Edit::RestoreStory, self.outbox);
@@ -133,7 +133,10 @@ impl DemoPlayer<'_> {
         }
         let run = story.play(RUN_STEPS_MAX);
         demo.compare(&original, &run);
-        demo.screens.solve(&Solver::of(&run));
+        let is_over = demo.screens.last_question().is_some();
+        let first_changed = demo.screens.solve(&Solver::of(&run));
+        // A later question's picture would show the new answer of an earlier one.
+        let screen = first_changed.filter(|_| has_rule && is_over).or(screen);
         let stamped = first_stamped(&run, &clocks);
         let PlayedRun { history, played: varied, .. } = run;
         let first = if has_rule || clocks.len() > replaced_before { 0 } else { cue };
@@ -154,11 +157,17 @@ impl DemoPlayer<'_> {
 
 impl OpenDemo {
     /// Returns the screen that a teacher's story replays to after a change. That's the question's own if its answer is shown,
-    /// or if the change `acts_on_past`.
+    /// or if the change `acts_on_past`. Once all are answered, it's the last question's.
     fn screen_for_change(&self, acts_on_past: bool) -> Option<usize> {
         let has_answered = self.screens.answer().is_some();
         self.screens.current()?;
-        if acts_on_past || has_answered { self.screens.home() } else { Some(self.screens.shown) }
+        if has_answered {
+            self.screens.home()
+        } else if acts_on_past {
+            self.screens.last_question().or_else(|| self.screens.home())
+        } else {
+            Some(self.screens.shown)
+        }
     }
 
     /// Words how the run with the lecturer's changes differs from the original.
@@ -172,12 +181,15 @@ impl OpenDemo {
         let contrast = before.contrast(after);
         let line = contrast::line(&contrast, &before);
         let [old, new] = [&self.written.setup.policy, &varied.played.story.setup.policy];
-        self.new_rule = if old == new {
+        let added = Vec::from_iter(varied.played.story.what_ifs());
+        // A built-in scene asks its question again only after a change of rules.
+        self.new_rule = if old == new && self.screens.all.is_empty() {
             None
         } else {
             let changes_earlier = precedes_question(&contrast, &before, varied);
             Some(NewRule {
-                question: words::what_if(old, new).into(),
+                question: words::what_if(old, new, varied.history.edge_world().names(), &added)
+                    .into(),
                 earlier_change: if changes_earlier {
                     Some(words::already_changed(&line))
                 } else {

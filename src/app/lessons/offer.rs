@@ -50,6 +50,7 @@ impl OpenLesson {
             moves: self.allowed_moves().map_or(u64::MAX, bits),
             counts: [ShowWord::N, ShowWord::R, ShowWord::W]
                 .map(|count| is_about_counts || self.shows(count)),
+            hides_overlap: false,
             has_context: self.shows(ShowWord::Context),
             has_sloppy_switch: self.shows(ShowWord::Sloppy),
             knows_mode: self.shows(ShowWord::Sloppy) || self.shows(ShowWord::Strict),

@@ -7,7 +7,6 @@ use crate::app::homework::problem::checked_problem;
 use crate::app::lectures::notes::NotesFile;
 use crate::app::lectures::plan::{LecturePlan, Source};
 use crate::app::lectures::state::Slot;
-use crate::app::mode::Mode;
 use crate::app::runs::figure::full_page_link;
 use crate::app::runs::open::{StopLoading, is_lesson};
 use crate::app::runs::place::{Place, split_stored};
@@ -90,6 +89,10 @@ impl Model {
         }
         if link.view.is_some() && is_lesson(&link.opens) && !has_failed {
             self.outbox.notify(Tone::Warning, text::link::VIEW_IN_LESSON);
+        }
+        let is_whole = link.at.is_none() || self.run.document.history().is_at_edge();
+        if link.presents && is_whole && !is_beside_workbench(&link.opens) && !has_failed {
+            self.present_story();
         }
         if let Some(remarks) = remarks
             && !has_failed
@@ -355,7 +358,7 @@ impl Model {
             let own = Box::new(behind.run);
             self.replaced = Some(self.risks.note_reopened(example, &self.run.document, own));
         }
-        if matches!(self.run.mode, Mode::Workbench)
+        if self.run.mode.is_workbench()
             && let Some(mut scene) = place.reopen_scene(&self.run.document)
         {
             self.exchange(&mut scene);

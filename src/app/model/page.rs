@@ -13,11 +13,12 @@ use crate::app::verdicts::VerdictLine;
 use crate::app::{Draft, Model, Notice, verdicts};
 use crate::check::risks::Risk;
 use crate::depiction::{
-    BranchPanel, Depiction, Extras, FirstMinuteDepiction, ShownTrees, StageView, SystemPanel,
-    TimelineOverlay, ValueKind,
+    BranchPanel, CardTone, Depiction, Extras, FirstMinuteDepiction, ShownTrees, StageView,
+    SystemPanel, TimelineOverlay, ValueKind,
 };
 use crate::dynamo::policy::Knob;
 use crate::projection::headline::{Highlight, Occasion};
+use crate::text::page::lecture;
 use std::rc::Rc;
 
 impl Model {
@@ -44,6 +45,7 @@ impl Model {
     pub(in crate::app) fn occasion(&self) -> Occasion {
         let mut occasion = Occasion {
             highlight: self.run.compared_edit().and_then(|edit| edit.summary.highlight()),
+            last_cue: self.run.cues().last_cue(),
             offers_repair: self.run.document.switch_on(Knob::AntiEntropy).is_some(),
             ..Occasion::default()
         };
@@ -168,6 +170,14 @@ impl Model {
 
     pub(crate) fn demo_panel(&self) -> Option<DemoPanel> {
         self.run.cues().demo_panel(self.bookmark.as_ref(), self.run.playback.visit.as_deref())
+    }
+
+    /// Returns the headline for a lecture's answer, if the run has a verdict to go with it.
+    pub(crate) fn answer_with_verdict(&self) -> Option<Rc<str>> {
+        let (answer, depiction) = (self.run.cues().answer()?, self.depiction());
+        let headline = depiction.headline.as_ref()?;
+        let is_verdict = matches!(headline.tone, CardTone::Warning | CardTone::Bad);
+        is_verdict.then(|| lecture::with_verdict(&answer, &headline.text).into())
     }
 
     pub(crate) fn way_back(&self) -> Option<Bookmark> {

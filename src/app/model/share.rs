@@ -9,7 +9,7 @@ use crate::app::state::notices::Topic;
 use crate::app::state::run::played;
 use crate::app::{FileMsg, Model, Request, Snapshot, Tone};
 use crate::link;
-use crate::scenario;
+use crate::scenario::{self, LineLabel};
 use crate::text;
 use std::rc::Rc;
 
@@ -28,9 +28,7 @@ impl Model {
         self.outbox.requests.push(Request::CopyLink(self.link()));
         // The link goes into the address too.
         self.risks.note_stored();
-        let text = self.run.document.header().text.as_ref();
-        let waiting = text.and_then(|it| it.waiting.first());
-        let mut remarks = Vec::from_iter(waiting.map(|it| text::link::stops_before(&it.text)));
+        let mut remarks = Vec::from_iter(self.unplayed_line().map(text::link::stops_before));
         let has_notes = self.run.has_private_words() && self.own_history().is_none();
         if has_notes {
             remarks.push(text::link::HAS_NOTES.to_owned());
@@ -44,11 +42,16 @@ impl Model {
         }
     }
 
+    /// Returns the first typed line that doesn't play.
+    pub(in crate::app) fn unplayed_line(&self) -> Option<&str> {
+        Some(&self.run.document.header().text.as_ref()?.waiting.first()?.text)
+    }
+
     pub(in crate::app) fn share_with_students(&mut self) {
         // A what-if isn't part of the lecture, so its link holds the run.
         let slot = self.lecture_slot().filter(|_| self.is_in_lesson() || self.way_back().is_none());
         let link = slot.and_then(|it| it.students_link(self.run.lecture_step()));
-        let link = link.unwrap_or_else(|| self.shortest_link());
+        let link = link.unwrap_or_else(|| self.link_for_class());
         self.outbox.requests.push(Request::CopyStudentsLink(link));
         let remark = text::link::FOR_STUDENTS.into();
         self.outbox.notices.show_about(Topic::Link, Tone::Information, remark);
@@ -96,8 +99,18 @@ impl Model {
         self.lesson_link(reader).or_else(|| Some(self.own_history()?.link()))
     }
 
-    /// Returns the shortest link, for QR codes. It needs no fingerprint, since the audience runs the same
-    /// version.
+    /// Returns a short link for students, as in a QR code. A story with a question opens at the stop that it has reached, and
+    /// hides what follows.
+    pub(in crate::app) fn link_for_class(&self) -> String {
+        let asks = self.run.document.header().lines().iter().any(|it| it.label == LineLabel::Ask);
+        let is_story = asks && self.own_history().is_none();
+        match is_story.then(|| self.run.link_as_lecture(Reader::Audience)).flatten() {
+            Some(link) => format!("{link}&step={}", self.run.lecture_step().unwrap_or(1)),
+            None => self.shortest_link(),
+        }
+    }
+
+    /// Returns the shortest link to the run. It needs no fingerprint, since the audience runs the same version.
     pub(in crate::app) fn shortest_link(&self) -> String {
         self.link_without_run(Reader::Audience).unwrap_or_else(|| {
             self.run.in_current_view(&link::write_shortest(

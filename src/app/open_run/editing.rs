@@ -117,7 +117,8 @@ impl<'a> Editing<'a> {
             if self.document.ends_with_lost_edit() { None } else { Some(last) }
         } else {
             let last = history.last_done()?;
-            if self.mode.may_undo(history) { Some(last) } else { None }
+            let is_scripted = self.cues().written_demo().is_some();
+            if self.mode.may_undo(history) && !is_scripted { Some(last) } else { None }
         }
     }
 }

@@ -162,6 +162,8 @@ impl OpenRun {
             Some(Withheld::W) => offer.counts[2] = false,
             _ => {}
         }
+        offer.hides_overlap =
+            matches!(self.cues().withheld(), Some(Withheld::R | Withheld::W | Withheld::Overlap));
         offer
     }
 

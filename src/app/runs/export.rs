@@ -82,6 +82,13 @@ impl ExportSettings {
         };
         let name = file_name(view.time, name);
         let file = Rc::new(ExportedFile { choice, at: view.time, name, content });
-        Some(ExportPreview { settings: self, file, series, offers_caption, too_narrow })
+        Some(ExportPreview {
+            settings: self,
+            file,
+            series,
+            offers_caption,
+            too_narrow,
+            omission: None,
+        })
     }
 }

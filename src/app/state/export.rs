@@ -57,6 +57,8 @@ pub(crate) struct ExportPreview {
     pub offers_caption: bool,
     /// Set if a figure doesn't fit the chosen width. `file` then shows it at the width that it needs.
     pub too_narrow: Option<NeededWidth>,
+    /// Says what the export lacks, such as a typed line that doesn't play.
+    pub omission: Option<String>,
 }
 
 /// A width at which a refused figure fits, or `None` if it fits no page.

@@ -175,9 +175,9 @@ fn recent_store(run: &History, world: &World) -> Option<u32> {
 
 #[derive(Debug)]
 pub(in crate::app) struct Rows {
-    /// The cache key of the rows: the run's progress, the index of the first listed command, and the reason why the steps
-    /// can't be edited, if any.
-    pub made_at: (Progress, usize, Option<Lock>),
+    /// The cache key of the rows: the run's progress, the index of the first listed command, the reason why the steps
+    /// can't be edited, if any, and whether verdicts are left out.
+    pub made_at: (Progress, usize, Option<Lock>, bool),
     pub rows: Rc<[Rc<StepRow>]>,
     pub lines: Rc<[Rc<LineRow>]>,
     pub unlisted: [usize; 2],

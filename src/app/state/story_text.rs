@@ -1,6 +1,6 @@
 //! The story as the user types it: under **Text**, or a few lines under **Add a step**.
 
-use super::header::Header;
+use super::header::{Header, Reader};
 use crate::depiction::{CardTone, Lock};
 use crate::notation::{self, Ending, Reading, Remarks, ResultComments, StoryResults, TypedText};
 use crate::question::{Rewrite, Solver};
@@ -92,19 +92,28 @@ pub(crate) struct TextLine {
 
 impl StoryText {
     /// Writes the run as text, in the user's own words where it has them. `story` holds the run's steps.
-    pub fn of(header: &Rc<Header>, run: &History, story: &PlayedStory, lock: Option<Lock>) -> Self {
+    pub fn of(
+        header: &Rc<Header>,
+        run: &History,
+        story: &PlayedStory,
+        lock: Option<Lock>,
+        reader: Reader,
+    ) -> Self {
         let printed = match &header.text {
-            // The teacher's lines and comments may give a scene's ending away.
-            _ if lock == Some(Lock::Scene) => notation::print(
-                header.with_lines(Vec::new()).scenario(),
-                run,
-                story,
-                Ending::ForEditing,
-            ),
+            // The title and the teacher's lines may give a scene's ending away.
+            _ if lock == Some(Lock::Scene) => {
+                let mut bare = header.with_lines(Vec::new()).scenario().clone();
+                bare.remove_title();
+                notation::print(&bare, run, story, Ending::ForEditing)
+            }
             Some(typed) => typed.for_run(header.scenario(), run, story),
             None => notation::print(header.scenario(), run, story, Ending::ForEditing),
         };
-        let text = Rc::<str>::from(printed.text);
+        let text = match reader {
+            Reader::Audience => notation::for_students(&printed.text),
+            Reader::Anyone | Reader::ThisBrowser => printed.text,
+        };
+        let text = Rc::<str>::from(text);
         let mut reading = notation::read(&text);
         // A scene must not give its results away, and the text of any other locked run may play differently.
         let played = if lock.is_none() { Some(reading.play()) } else { None };

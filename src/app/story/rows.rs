@@ -31,6 +31,7 @@ struct Known<'a> {
     ledger: &'a Ledger,
     world: &'a World,
     names_keys: bool,
+    interprets: bool,
 }
 
 impl Known<'_> {
@@ -142,6 +143,13 @@ impl Known<'_> {
         };
         let wording = Wording::new(self.world, self.ledger);
         let (text, tone) = words::result(wording, op, self.world, judged.lost.contains(&op));
+        // The only warning is about siblings.
+        let (text, tone) = match tone {
+            CardTone::Warning if !self.interprets => {
+                (words::READS_SEVERAL.to_owned(), CardTone::Good)
+            }
+            _ => (text, tone),
+        };
         row.verdict =
             judged.findings.get(&op).map(|it| verdicts::line(op, it, wording, self.world));
         let is_flawed = row.verdict.is_some() && tone != CardTone::Bad;
@@ -181,7 +189,8 @@ impl Outline<'_> {
         };
         let first = if all > STEPS_MAX { (done / PAGE * PAGE).saturating_sub(PAGE) } else { 0 };
         let mut known = self.steps.rows.borrow_mut();
-        let outdated = known.take_if(|it| it.made_at != (progress, first, lock));
+        let made_at = (progress, first, lock, self.selection.shows_only_facts);
+        let outdated = known.take_if(|it| it.made_at != made_at);
         let known = known.get_or_insert_with(|| {
             let listed = first..if all > STEPS_MAX { all.min(first + 2 * PAGE) } else { all };
             let unlisted = [listed.start, all - listed.end];
@@ -193,7 +202,7 @@ impl Outline<'_> {
             let rows =
                 self.rows(listed, hides_future).into_iter().enumerate().map(shared).collect();
             let lines = self.line_rows().into();
-            Rows { made_at: (progress, first, lock), rows, lines, unlisted, open: None }
+            Rows { made_at, rows, lines, unlisted, open: None }
         });
         known.open.take_if(|it| Some(it.id) != self.steps.open);
         if known.open.is_none() {
@@ -221,11 +230,16 @@ impl Outline<'_> {
         let names_keys = keys.next().is_some_and(|first| keys.any(|it| it != first));
         let is_whole = listed.len() == run.commands().len();
         let story = if is_whole { self.document.story() } else { self.document.empty_story() };
-        let known = Known { run, story: &story, ledger: cache.ledger(run), world, names_keys };
+        let (ledger, interprets) = (cache.ledger(run), !self.selection.shows_only_facts);
+        let known = Known { run, story: &story, ledger, world, names_keys, interprets };
         let edit = if is_whole { self.document.editions().latest(run) } else { None };
         let mut rows = known.in_story_order(known.rows(listed));
         let requests = Vec::from_iter(rows.iter().filter_map(|it| it.request.map(OpId)));
-        let judged = self.steps.verdicts.borrow_mut().judge(run, known.ledger, world, &requests);
+        let judged = if interprets {
+            self.steps.verdicts.borrow_mut().judge(run, ledger, world, &requests)
+        } else {
+            Judged::default()
+        };
         let compared = edit.filter(|it| it.story.played.commands == run.commands().len());
         for row in &mut rows {
             known.add_result(row, &judged);

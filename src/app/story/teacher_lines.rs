@@ -188,6 +188,7 @@ impl StoryEditor<'_> {
         let original = self.editing().original()?;
         let mut lines = original.header.lines().to_vec();
         let line = lines.get(at)?.clone();
+        let is_reworded = matches!(edit, LineEdit::Type(_));
         let (action, open) = match edit {
             LineEdit::Type(text) => {
                 lines[at] = TeacherLine::new(line.after, line.label, &text);
@@ -207,7 +208,12 @@ impl StoryEditor<'_> {
             lines,
             words::edit_of(action, &question::line_name(line.label.into())),
             open,
-        )
+        )?;
+        // Otherwise the next figure or link would end at the line.
+        if is_reworded {
+            self.playhead().seek_to_edge();
+        }
+        Some(())
     }
 
     /// Gives the story other lines, and opens the one at index `open`.

@@ -2,6 +2,7 @@
 //! run rewrites the lines that it affects.
 
 use crate::app::document::{Description, Edit, Original, Revised};
+use crate::app::state::header::Reader;
 use crate::app::state::story_text::{Stamp, StoryText, TextChange, TextPanel, TypedSteps};
 use crate::app::story::{Outline, StoryEditor};
 use crate::app::{Panel, Tone};
@@ -103,7 +104,11 @@ impl StoryEditor<'_> {
             }
             _ => self.document.story(),
         };
-        self.steps.text = Some(Box::new(StoryText::of(self.document.header(), run, &story, lock)));
+        // A lecture's text may be on the projector.
+        let is_lecture = self.editing().cues().is_scene_as_opened();
+        let reader = if is_lecture { Reader::Audience } else { Reader::ThisBrowser };
+        let text = StoryText::of(self.document.header(), run, &story, lock, reader);
+        self.steps.text = Some(Box::new(text));
     }
 
     /// Reports the `remarks` on a story from a link or a file. If a line has an error, it shows the text in the **Text**

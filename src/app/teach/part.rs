@@ -52,8 +52,8 @@ impl Teacher<'_> {
             self.outbox.notify(Tone::Information, words::NOTHING_DONE);
             return None;
         }
-        let file =
-            RawValue::from_string(json::or_panic(json::compact(&self.whole_file()?))).ok()?;
+        let file = RawValue::from_string(json::or_panic(json::compact(&self.run.file_for_part()?)))
+            .ok()?;
         let plan = self.desk.resume_as_stored(part.draft);
         let notice = match plan.and_then(|plan| Some((plan.find_part(&part)?, plan))) {
             Some((at, plan)) => {

@@ -114,6 +114,9 @@ fn the_headline_says_what_ending_the_drift_changed() {
     assert!(headline(&model).ends_with("No clock drifted."), "{}", headline(&model));
     click(&mut model, TimeMsg::Cue);
     assert!(headline(&model).starts_with("Bob's put is no longer lost."), "{}", headline(&model));
+    let picture = crate::export::transparent(&model.depiction(), crate::export::Look::White);
+    let texts = Vec::from_iter(picture.labels().iter().map(|it| it.text.to_string()));
+    assert!(!texts.iter().any(|it| it.contains("lost") || it.contains("+0.0")), "{texts:?}");
 }
 
 #[test]

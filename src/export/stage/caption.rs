@@ -13,6 +13,8 @@ use crate::text::width::{shortened, width, without_middle, wrap};
 /// height.
 const SIZES: [(i32, usize); 4] = [(33, 2), (28, 2), (24, 3), (19, 4)];
 
+const SHORT_WORD_BYTES: usize = 4;
+
 /// Returns the caption band's height. `unit` is a ninth of the picture's height.
 pub(super) const fn height(unit: i32) -> i32 {
     unit * 11 / 10
@@ -96,6 +98,30 @@ fn fitted(text: &str, unit: i32, room: i32) -> (i32, Vec<String>) {
     (size, lines.into_iter().map(cut).collect())
 }
 
+/// Wraps `text`. A short last word, such as "3.", takes the word before it along.
 fn wrapped(text: &str, size: i32, room: i32) -> Vec<&str> {
-    wrap(text, " ", &|line| width(line, size as f32, WEIGHT) <= room as f32)
+    let fits = |line: &str| width(line, size as f32, WEIGHT) <= room as f32;
+    let mut lines = wrap(text, " ", &fits);
+    if let [.., above, last] = &mut lines[..]
+        && last.len() <= SHORT_WORD_BYTES
+        && let Some((kept, moved)) = above.rsplit_once(' ')
+    {
+        (*above, *last) = (kept, &text[text.len() - last.len() - moved.len() - 1..]);
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_width_leaves_a_number_alone_on_a_line() {
+        let text = "A has stored the put, and waits for answer 2 of 3.";
+        for room in (1_000..6_000).step_by(50) {
+            let lines = wrapped(text, 200, room);
+            assert_eq!(lines.join(" "), text);
+            assert_ne!(lines.last(), Some(&"3."), "{room}");
+        }
+    }
 }

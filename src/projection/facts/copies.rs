@@ -149,7 +149,7 @@ impl<'a> Copies<'a> {
         StoredCart {
             value,
             write: version.origin,
-            is_old,
+            is_old: is_old && self.source.index.interprets,
             is_merge,
             kept_for,
             came_by: None,

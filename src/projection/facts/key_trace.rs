@@ -122,6 +122,8 @@ pub(crate) struct Call {
     pub request: Rc<ClientRequest>,
     pub span: Span,
     pub is_merge: bool,
+    /// The items that the put takes out of its client's cart, if that's all it does.
+    pub removed: Vec<Rc<str>>,
     /// The cluster's rules when the request began.
     pub cluster: Rc<Cluster>,
     /// The request's row in its client's lane, counted from 0. One client's overlapping requests have different rows.

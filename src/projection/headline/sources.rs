@@ -11,6 +11,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Occasion {
     pub medium: Medium,
+    /// Set while the class must work out for itself what the run means.
+    pub last_cue: Option<LastCue>,
     /// The author's sentence for the cue that is playing.
     pub during_cue: Option<&'static str>,
     /// The author's sentence for the cue that has just ended.
@@ -18,6 +20,15 @@ pub(crate) struct Occasion {
     pub highlight: Option<Highlight>,
     /// True if the page offers to switch anti-entropy back on.
     pub offers_repair: bool,
+}
+
+/// The part of a story that is playing, or has just played.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LastCue {
+    /// Its steps, as sentences.
+    pub steps: Rc<str>,
+    /// The number of its first request.
+    pub first_request: OpId,
 }
 
 /// Where a headline appears.
@@ -44,6 +55,7 @@ pub(crate) enum Highlight {
 
 #[derive(Clone, Copy)]
 enum Source {
+    LastCue,
     DuringCue,
     Highlight,
     AfterCue,
@@ -53,7 +65,8 @@ enum Source {
     Run,
 }
 
-const RANKED: [Source; 7] = [
+const RANKED: [Source; 8] = [
+    Source::LastCue,
     Source::DuringCue,
     Source::Highlight,
     Source::AfterCue,
@@ -89,6 +102,7 @@ impl Sources<'_> {
     /// Returns what `source` has to say. `lower` has the sources that rank below it.
     fn of(&self, source: Source, lower: &[Source]) -> Option<Headline> {
         match source {
+            Source::LastCue => Some(self.run.of_cue(self.occasion.last_cue.as_ref()?)),
             Source::DuringCue => {
                 let text = self.occasion.during_cue?.into();
                 Some(Headline { text, tone: CardTone::Idle, question: None, cure: None })

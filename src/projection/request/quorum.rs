@@ -185,7 +185,8 @@ impl RequestView<'_> {
             RequestKind::Get if index.stale.contains_key(&op) => QuorumResult::Stale,
             RequestKind::Get => {
                 let copy = record.and_then(|it| it.record.as_ref()).filter(|it| !it.is_deleted());
-                QuorumResult::Found(copy.map_or(0, |it| it.siblings.len()))
+                let count = copy.map_or(0, |it| it.siblings.len());
+                QuorumResult::Found(if index.interprets { count } else { count.min(1) })
             }
             _ if is_hinted && attempt.is_some_and(|it| it.in_quorum.is_empty()) => {
                 QuorumResult::OnlyHinted

@@ -76,6 +76,9 @@ impl TraceIndex {
         if has > 1 || record.siblings.iter().any(is_new_epoch) {
             self.note_clocks(key, context.event);
         }
+        if !self.interprets {
+            return;
+        }
         // Siblings that some node has held together are no news when they reach another.
         let is_news = has > 1 && self.conflicts.insert((key, fingerprint(record)));
         if is_news && has > had && !record.is_deleted() {
@@ -230,7 +233,9 @@ impl TraceIndex {
     /// Logs a saved write as lost if a version with a higher counter replaced it at this event. Returns true if it logged
     /// the loss.
     pub(super) fn log_skipped_write(&mut self, context: &EventContext<'_>, write: OpId) -> bool {
-        let is_now = |it: &&OpRecord| it.loss_by_skip().is_some_and(|it| it.event == context.event);
+        let is_now = |it: &&OpRecord| {
+            self.interprets && it.loss_by_skip().is_some_and(|it| it.event == context.event)
+        };
         let Some(key) = self.ledger.get(write).filter(is_now).map(|it| it.key) else {
             return false;
         };
@@ -250,6 +255,9 @@ impl TraceIndex {
 
     /// Logs the puts that have just dropped acknowledged items.
     pub(super) fn log_lost_updates(&mut self, context: &EventContext<'_>, key: KeyId) {
+        if !self.interprets {
+            return;
+        }
         let words =
             Wording { names: context.names, centers: context.centers, ledger: &self.ledger };
         let now = context.event..context.event + 1;

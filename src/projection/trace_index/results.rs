@@ -41,7 +41,7 @@ impl TraceIndex {
             if let Some(read) = self.ledger.get(reply.op).filter(|_| is_conflict) {
                 self.note_clocks(read.key, context.event);
             }
-            let is_problem = is_conflict || self.stale.contains_key(&reply.op);
+            let is_problem = is_conflict && self.interprets || self.stale.contains_key(&reply.op);
             let tone = if is_problem { CardTone::Warning } else { CardTone::Idle };
             self.pin(Subject::Request(reply.op), tone);
             return self.log_dropped_siblings(context, reply.op);
@@ -167,7 +167,7 @@ impl TraceIndex {
 
     /// Says what decided a read's result, if the clocks of the versions that it met would give another.
     fn beyond_clocks(&self, context: &EventContext<'_>, reply: &ClientReply) -> Option<String> {
-        if self.policy.has_leaders() {
+        if self.policy.has_leaders() || !self.interprets {
             return None;
         }
         let read = self.ledger.get(reply.op)?;
@@ -199,6 +199,7 @@ impl TraceIndex {
                 false => log::ReadResult::Deleted,
             },
             [only] => log::ReadResult::One(only),
+            many if !self.interprets => log::ReadResult::Several(many),
             many if self.policy.has_leaders() => return log::diverged(ask, many),
             many => log::ReadResult::Siblings(many),
         };

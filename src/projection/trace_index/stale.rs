@@ -22,6 +22,9 @@ pub struct Stale {
 impl TraceIndex {
     /// Logs a read's result. If the read was stale, it also marks the read on the timeline.
     pub(super) fn on_read(&mut self, context: &EventContext<'_>, op: OpId, found: String) {
+        if !self.interprets {
+            return self.push_line(context, Importance::Outcome, found);
+        }
         let key = self.ledger.get(op).map(|read| read.key);
         let initial = key.and_then(|key| self.seeds.get(&key)).map(|seed| &seed.value);
         let Some(missed) = missed_by(&self.ledger, op, initial) else {

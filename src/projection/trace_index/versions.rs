@@ -82,7 +82,7 @@ impl TraceIndex {
             return;
         };
         let have_answered = write.answered.len() >= operation.planned && write.hinted.is_empty();
-        if have_answered && self.unkept.remove(&op) {
+        if have_answered && self.unkept.remove(&op) && self.interprets {
             let text = log::lost_at_once(operation.ask(context.names));
             self.push_landmark(context, Importance::Outcome, LandmarkKind::LostWrite, text);
             self.pin(Subject::LostWrite(op), CardTone::Bad);

@@ -117,8 +117,9 @@ impl Story {
         if is_set && !drifts { Some(clock) } else { None }
     }
 
-    pub fn what_if_count(&self) -> usize {
-        self.cues.what_ifs.len()
+    /// Lists the commands that the lecturer has added.
+    pub fn what_ifs(&self) -> impl Iterator<Item = &Command> {
+        self.cues.what_ifs.iter().map(|it| &*it.command)
     }
 
     /// Lists the clocks whose setting in the scene's setup the lecturer has replaced.

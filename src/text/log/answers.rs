@@ -10,6 +10,8 @@ pub enum ReadResult<'a> {
     /// The read found only tombstones.
     Deleted,
     One(&'a str),
+    /// Several values, without saying how they came about.
+    Several(&'a [String]),
     Siblings(&'a [String]),
 }
 
@@ -19,6 +21,9 @@ pub fn read(ask: RequestSubject<'_>, found: ReadResult<'_>) -> String {
         ReadResult::Nothing => format!("{client} reads {key}: not found."),
         ReadResult::Deleted => format!("{client} reads {key}: it was deleted."),
         ReadResult::One(value) => format!("{client} reads {key}: {value}."),
+        ReadResult::Several(values) => {
+            format!("{client} reads {key}: “{}”.", values.join("” and “"))
+        }
         ReadResult::Siblings(values) => {
             let count = values.len();
             format!(

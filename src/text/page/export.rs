@@ -87,6 +87,10 @@ pub(crate) fn too_many_steps(most: usize) -> String {
     format!("This run has over {most} steps. Rewind to export the first ones.")
 }
 
+pub(crate) fn stops_before(line: &str) -> String {
+    format!("This stops before “{line}”, which has a mistake.")
+}
+
 pub(crate) fn pictures(count: usize) -> String {
     format!("{}, one for each request and fault.", super::timeline::counted(count, "picture"))
 }

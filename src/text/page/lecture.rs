@@ -3,9 +3,11 @@
 
 use super::setup;
 use crate::dynamo::policy::Policy;
+use crate::sim::command::Command;
 use crate::sim::names::{Names, balanced};
 use crate::sim::story::{Blocker, Deviation};
 use crate::sim::translator::Incompatibility;
+use crate::text::forms::{Context, Style};
 use crate::text::log;
 
 /// The texts of a lecture scene: its title, its topic, the label of each cue, and the speaker's note.
@@ -200,13 +202,24 @@ pub(crate) fn untitled(number: usize, of: usize, is_in_lecture: bool) -> String 
 
 pub(crate) const NOT_SAVED: &str = "This change isn't saved to your lecture.";
 
-pub(crate) fn what_if(written: &Policy, new: &Policy) -> String {
-    let is_of_quorum = *new == Policy { quorum: new.quorum, ..written.clone() };
-    format!(
-        "What if {}{}?",
-        if is_of_quorum { "" } else { "we had " },
-        setup::changes(written, new)
-    )
+/// Names all of a lecturer's changes: those to the rules, and the `added` commands.
+pub(crate) fn what_if(written: &Policy, new: &Policy, names: &Names, added: &[&Command]) -> String {
+    let mut all = Vec::new();
+    if new != written {
+        let is_of_quorum = *new == Policy { quorum: new.quorum, ..written.clone() };
+        let verb = if is_of_quorum { "" } else { "we had " };
+        all.push(format!("{verb}{}", setup::changes(written, new)));
+    }
+    all.extend(added.iter().map(|command| {
+        let line = Context::new(names, Style::Prose(usize::MAX)).line(command);
+        match line.past() {
+            Some(past) => {
+                past.strip_prefix("The ").map_or(past.clone(), |rest| format!("the {rest}"))
+            }
+            None => format!("we had {}", line.name()),
+        }
+    }));
+    format!("What if {}?", log::list(&all))
 }
 
 /// Says that the user's change to a lecture scene also altered an earlier request, one before the scene's question.
@@ -219,14 +232,35 @@ pub(crate) fn varied(untitled: &str) -> String {
     format!("{untitled}, with your change")
 }
 
-/// Returns the label for one cue in a teacher's own scene. The label is "Play", followed by the cue's `actions`.
-pub(crate) fn cue(actions: &[String]) -> String {
-    match actions {
-        [] => "Play".to_owned(),
-        [only] => format!("Play {only}"),
-        [first, second] => format!("Play {first} and {second}"),
-        [first, rest @ ..] => format!("Play {first} and {} more", rest.len()),
+/// Returns the label of the button that plays a cue with these `steps`.
+pub(crate) fn cue(steps: &[String]) -> String {
+    match steps {
+        [] => RESUME.to_owned(),
+        [only] => only.clone(),
+        [first, rest @ ..] => format!("{first}, and {} more", rest.len()),
     }
+}
+
+/// The most steps that a headline or a remark lists.
+const STEPS_LISTED_MAX: usize = 5;
+
+/// Makes a sentence of each step.
+pub(crate) fn steps(steps: &[String]) -> String {
+    let (listed, rest) = steps.split_at(steps.len().min(STEPS_LISTED_MAX));
+    let mut sentences = Vec::from_iter(listed.iter().map(|it| format!("{it}.")));
+    sentences.extend((!rest.is_empty()).then(|| format!("And {} more.", rest.len())));
+    sentences.join(" ")
+}
+
+/// Adds the first sentence of the run's `headline` to an `answer`.
+pub(crate) fn with_verdict(answer: &str, headline: &str) -> String {
+    format!("{}. {}", answer.trim_end_matches('.'), super::workbench::split(headline).0)
+}
+
+/// Lists a question's steps after the first, which its button names.
+pub(crate) fn then(all: &[String]) -> Option<String> {
+    let rest = all.get(1..).filter(|it| !it.is_empty())?;
+    Some(format!("Then: {}", steps(rest)))
 }
 
 pub(crate) fn deviation(names: &Names, Deviation { command, blocker, .. }: &Deviation) -> String {

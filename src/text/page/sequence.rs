@@ -28,6 +28,8 @@ pub(crate) const LOST: [&str; 2] = ["saved, but lost", "lost"];
 pub(crate) const SHOW_ALL: &str = "Show all";
 pub(crate) const SHOW_ALL_NAME: &str = "Show all requests as a figure";
 pub(crate) const WAITING: &str = "waiting";
+/// Goes before the items that a put takes out of its client's cart.
+pub(crate) const REMOVES: &str = "removes ";
 pub(crate) const STALE: &str = "stale";
 pub(crate) const WENT_BACK: &str = ": back in time";
 pub(crate) const CAME_BACK: &str = ": deleted, but back";
@@ -128,6 +130,7 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::CannotReach(node) => format!("can't reach {}", names.node(node)),
         Incident::Clock(0) => "clock corrected".to_owned(),
         Incident::Clock(offset_us) => super::clock_badge(offset_us),
+        Incident::Drift(0) => "drift stopped".to_owned(),
         Incident::Drift(us_per_day) => format!("clock {}", crate::text::log::drift(us_per_day)),
         Incident::Leads => "new leader".to_owned(),
         Incident::Rebuilt(leader) => format!("rebuilt from {}", names.node(leader)),
@@ -281,6 +284,10 @@ pub(crate) fn result(result: QuorumResult) -> String {
         QuorumResult::NoConnection => "no connection",
     };
     words.to_owned()
+}
+
+pub(crate) fn reads_versions(count: usize) -> String {
+    format!("reads {count} versions")
 }
 
 pub(crate) fn more_versions(count: usize) -> String {

@@ -112,6 +112,8 @@ pub(crate) fn wait_too_long(length: SimDuration) -> String {
     )
 }
 
+pub(crate) const READS_SEVERAL: &str = "reads several versions";
+
 /// Returns the text and the tone for a request's result in `world`, such as "saved" or "timed out".
 pub(crate) fn result(
     words: Wording<'_>,

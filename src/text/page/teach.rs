@@ -55,7 +55,7 @@ pub(crate) const ONE_SOURCE: &str =
     "\"plays\" needs exactly one of scene, lesson, run and own_lesson";
 pub(crate) const NEWER: &str =
     "This lecture isn't in format version 1. Open it in a newer Quorumscope.";
-pub(crate) const NOT_EDITABLE: &str = "That isn't a lecture. Give its whole link, or the file that you saved. A lesson is edited as JSON.";
+pub(crate) const NOT_EDITABLE: &str = "That isn't a lecture, and it has no story. In notes, each story's block begins with ```story. For a lecture, give its whole link or its saved file.";
 pub(crate) const NO_DRAFT: &str =
     "This browser doesn't have that draft. Give its link or file below.";
 pub(crate) const NOT_STORED: &str =

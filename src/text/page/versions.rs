@@ -60,7 +60,11 @@ fn round_time(us: u64) -> (u64, String) {
 
 pub fn clock_offset(us: i64) -> String {
     let sign = if us < 0 { "\u{2212}" } else { "+" };
-    format!("{sign}{}", length(SimDuration::from_us(us.unsigned_abs())))
+    match us.unsigned_abs() {
+        // In milliseconds, this would look like a correct clock.
+        tiny @ 1..100 => format!("{sign}{tiny} µs"),
+        us => format!("{sign}{}", length(SimDuration::from_us(us))),
+    }
 }
 
 pub fn clock_badge(us: i64) -> String {

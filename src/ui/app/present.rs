@@ -1,7 +1,7 @@
 //! Enters and leaves the presenter view. `workbench/presenter.rs` renders it.
 
 use super::App;
-use crate::app::{self, DemoPanel, Msg, Panel, Tone, ViewMsg};
+use crate::app::{self, DemoPanel, FileMsg, Msg, Panel, Tone, ViewMsg};
 use crate::ui::browser;
 use crate::ui::settings::Settings;
 use yew::Context;
@@ -22,9 +22,10 @@ pub(super) fn was_on_before_reload() -> bool {
 impl App {
     /// Turns the presenter view on or off, along with full screen if the browser allows it. Leaving full screen with Escape
     /// keeps the presenter view on.
-    pub(super) fn present(&mut self, is_on: bool) {
+    pub(super) fn present(&mut self, is_on: bool, context: &Context<Self>) {
         browser::keep_focus();
         browser::set_fullscreen(is_on);
+        self.apply(FileMsg::Present(is_on), context);
         if is_on {
             if self.model.run().panel() != Panel::OwnHistory {
                 app::update(&mut self.model, ViewMsg::OpenPanel(Panel::Home));

@@ -270,6 +270,7 @@ pub(super) fn leaves_run(msg: &Msg) -> bool {
         Msg::File(
             FileMsg::OpenText(_)
                 | FileMsg::OpenFile(_)
+                | FileMsg::Present(true)
                 | FileMsg::StartOver
                 | FileMsg::ChoosePreset(_)
                 | FileMsg::ChoosePlaces(_)

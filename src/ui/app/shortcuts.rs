@@ -41,7 +41,7 @@ impl App {
             ShortcutAction::Darken => self.go_blank(Blank::Black),
             ShortcutAction::Whiten => self.go_blank(Blank::White),
             ShortcutAction::Present => {
-                self.present(!self.presents);
+                self.present(!self.presents, context);
                 None
             }
             ShortcutAction::ShowCode => Some(FileMsg::ShowCode.into()),

@@ -95,7 +95,9 @@ impl App {
         let has_run = panel != Column::OwnHistory;
         let is_new_system =
             panel == Column::Setup && self.model.document().is_blank() && !self.presents;
-        let watch = demo.and_then(|card| card.question.clone()).or_else(|| {
+        let words =
+            demo.and_then(|card| self.model.answer_with_verdict().or(card.question.clone()));
+        let watch = words.or_else(|| {
             is_new_system.then(|| page::workbench::cluster(&self.model.system()).into())
         });
         let in_past = self.model.position().in_past

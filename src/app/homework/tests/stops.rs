@@ -260,7 +260,9 @@ Ask: Order?
 Answer: how 1 and 2 compare";
     let mut hall = lecture_of(&[story]).hall();
     assert_eq!(hall.model.run().offer().counts, [true, false, true]);
+    assert!(hall.model.run().offer().hides_overlap);
     assert_eq!(hall.next(), "Answer: 2");
+    assert!(!hall.model.run().offer().hides_overlap);
     assert_eq!(hall.model.run().offer().counts, [true; 3]);
     let rest =
         Vec::from_iter((0..5).map(|_| (hall.next(), hall.model.run().cues().hides_verdict())));

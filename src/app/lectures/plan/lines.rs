@@ -18,7 +18,7 @@ fn raw(file: &File) -> Option<Box<RawValue>> {
 /// Returns the index of the first cue in the run `file` that comes after a write.
 pub(super) fn first_cue_with_data(file: &str) -> Option<usize> {
     let run = played(&scenario::parse(file).ok()?);
-    let (cues, _) = own_cues(&run, &[]);
+    let cues = own_cues(&run, &[]);
     run.commands().iter().find_map(|logged| {
         let written = Stop::before(logged);
         match &*logged.command {
@@ -71,7 +71,7 @@ impl PlanPart {
         let text = self.run_file()?;
         let scenario = scenario::parse(text).ok()?;
         let run = played(&scenario);
-        let (cues, _) = own_cues(&run, &[]);
+        let cues = own_cues(&run, &[]);
         let cue = cues.get(self.question_after.unwrap_or(0)).or(cues.last());
         let commands =
             run.commands().partition_point(|it| cue.is_none_or(|cue| Stop::before(it) < *cue));

@@ -12,6 +12,8 @@ pub struct Offer {
     pub(in crate::app::lessons) rules: u64,
     /// Whether each of N, R and W is shown above the cluster's picture, in that order.
     pub counts: [bool; 3],
+    /// Whether the bar leaves out how R + W compares with N.
+    pub(crate) hides_overlap: bool,
     /// Whether a client's card shows its context.
     pub has_context: bool,
     pub has_sloppy_switch: bool,
@@ -30,6 +32,7 @@ impl Default for Offer {
             moves: u64::MAX,
             rules: 0,
             counts: [true; 3],
+            hides_overlap: false,
             has_context: true,
             has_sloppy_switch: true,
             knows_mode: true,

@@ -102,7 +102,7 @@ fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
             assert_eq!(
                 model.history().done().len() + skipped,
                 original.history().commands().len()
-                    + varied.map_or(0, |it| it.story.what_if_count()),
+                    + varied.map_or(0, |it| it.story.what_ifs().count()),
                 "{place}"
             );
             assert_eq!(

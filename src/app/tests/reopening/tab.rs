@@ -1,6 +1,7 @@
 //! A tab that stores its run, and reopens it, as the page does.
 
 use crate::app::runs::earlier::EarlierRuns;
+use crate::app::state::header::Reader;
 use crate::app::state::story_text::StoryText;
 use crate::app::story::TextMsg;
 use crate::app::tests::live::{click, workbench};
@@ -90,5 +91,7 @@ impl Tab {
 pub(super) fn text_of(model: &Model) -> String {
     let story = model.document().story();
     // A locked text isn't played, which spares time.
-    StoryText::of(model.header(), model.history(), &story, Some(Lock::TooLong)).text.to_string()
+    StoryText::of(model.header(), model.history(), &story, Some(Lock::TooLong), Reader::ThisBrowser)
+        .text
+        .to_string()
 }

@@ -15,6 +15,7 @@ use crate::projection::views::ViewMoment;
 use crate::projection::why::end;
 use crate::sim::command::ClientOp;
 use crate::sim::flight::{Flight, FlightId, Loss};
+use crate::sim::story::CartChange;
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
 use crate::sim::world::{Health, World};
 use crate::text::page::sequence::Incident;
@@ -32,6 +33,8 @@ pub(in crate::projection) struct Reader {
     /// The index of each node's latest entry in the key trace's `holdings`.
     pub(super) current: BTreeMap<NodeId, usize>,
     pub(super) latest_write: Option<OpId>,
+    /// What the latest command does to its client's cart.
+    cart_change: Option<CartChange>,
     flights: BTreeMap<FlightId, usize>,
     pending_calls: Vec<usize>,
     /// The start of the newest request among those that have ended, as a trace event.
@@ -88,6 +91,7 @@ impl Reader {
             column: Column::default(),
             current: BTreeMap::new(),
             latest_write: None,
+            cart_change: None,
             flights: BTreeMap::new(),
             pending_calls: Vec::new(),
             latest_ended: None,
@@ -170,6 +174,9 @@ impl Reader {
         match &event.kind {
             TraceKind::Commanded(command) => {
                 before.iter().for_each(|before| self.read_command(moment, command, before));
+                let put = command.request().zip(before.as_deref());
+                self.cart_change = put
+                    .and_then(|(put, world)| CartChange::guess(put, &moment.index.ledger, world));
             }
             TraceKind::Waited(passed) => {
                 self.end_wait(*passed);
@@ -323,6 +330,7 @@ impl Reader {
         }
         let is_merge = matches!(cause.map(|it| &it.kind), Some(TraceKind::Commanded(command))
             if command.request().is_some_and(|it| matches!(it.operation, ClientOp::Merge(_))));
+        let change = self.cart_change.take().filter(|it| it.added.is_empty());
         let span = Span::open(self.now());
         let calls = &mut self.key_trace.calls;
         let others = self
@@ -338,6 +346,7 @@ impl Reader {
             request: Rc::clone(request),
             span,
             is_merge,
+            removed: change.map(|it| it.removed).unwrap_or_default(),
             cluster: Rc::clone(self.world.cluster()),
             row,
             quorum: None,

@@ -38,6 +38,9 @@ impl Conclusion {
             {
                 status(world, write)
             }
+            (_, Some(last)) | (Some(last), None) if !moment.index.interprets => {
+                (Hue::Neutral, status(world, last).1)
+            }
             (None, None) => (Hue::Neutral, words::no_request()),
             (Some(write), None) => write_alone(moment, facts, write),
             (Some(write), Some(read)) if bands.is_read_first() => {

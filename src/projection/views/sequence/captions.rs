@@ -37,6 +37,9 @@ impl<'a> DiagramContext<'a> {
     /// Returns true if a get found an older version than the get before it. If the diagram shows only an excerpt of the
     /// run, both gets must be from the same client.
     pub fn went_back(self, call: &Call) -> bool {
+        if !self.moment.index.interprets {
+            return false;
+        }
         // Clocks alone can't always tell, because a seeded version may have none.
         let is_lesson = self.excerpt.is_some_and(|it| !it.is_example);
         let verdict = self.moment.index.odd_read(call.request.op).filter(|_| !is_lesson);

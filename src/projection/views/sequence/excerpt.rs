@@ -120,6 +120,7 @@ impl DiagramContext<'_> {
             Incident::Handoff | Incident::FromLog(_) => Omit::Handoff,
             Incident::NoReplyFrom(_) | Incident::CannotReach(_) => Omit::Suspicion,
             Incident::Late => Omit::Sentences,
+            Incident::OlderTimestamp | Incident::LostTie => return self.moment.index.interprets,
             Incident::HintExpired
             | Incident::NoHint { .. }
             | Incident::DigestsDiffer

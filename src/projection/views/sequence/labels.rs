@@ -11,7 +11,7 @@ use crate::projection::clocks;
 use crate::projection::facts::key_trace::{Call, Column, Custody, Entry, Held, Holding};
 use crate::projection::live_versions::LiveVersions;
 use crate::projection::pieces::{TEXT, TEXT_LARGE};
-use crate::projection::trace_index::Subject;
+use crate::projection::trace_index::{Subject, TraceIndex};
 use crate::projection::typeset::Font;
 use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{NAME, NOTE, Style};
@@ -254,6 +254,10 @@ impl DiagramContext<'_> {
             (RequestBody::Get { .. }, _) => of_key(RequestKind::Get),
             (RequestBody::Put { value: Value::Tombstone, .. }, _) => of_key(RequestKind::Delete),
             _ if call.is_merge => Label::plain(words::MERGE),
+            _ if !call.removed.is_empty() && self.excerpt.is_none() => Label {
+                value: Some(HeldValue::plain(call.removed.join(", ").into())),
+                ..Label::plain(words::REMOVES)
+            },
             (RequestBody::Put { value, .. }, _) => {
                 self.of_value(words::put(call.request.condition().is_some()), value)
             }
@@ -281,6 +285,9 @@ impl DiagramContext<'_> {
             (QuorumResult::Found(_) | QuorumResult::Stale, [only]) => {
                 Label { before: before.to_owned(), after, ..self.of_value("", &only.value) }
             }
+            (QuorumResult::Found(1), several @ [_, ..]) => {
+                Label::plain(words::reads_versions(several.len()))
+            }
             (QuorumResult::Stale, _) => {
                 Label { after, ..Label::plain(words::result(QuorumResult::Found(versions.len()))) }
             }
@@ -293,10 +300,12 @@ impl DiagramContext<'_> {
 
     /// Returns the items that someone had removed, and that this acknowledged put brought back.
     pub fn returned_items(self, call: &Call) -> Vec<Rc<str>> {
-        let ledger = &self.moment.index.ledger;
+        let TraceIndex { ledger, interprets, .. } = self.moment.index;
         let is_saved_put = |record: &OpRecord| record.is_acknowledged() && record.value.is_some();
         match ledger.get(call.request.op) {
-            Some(put) if is_saved_put(put) && self.excerpt.is_none() => returned_items(ledger, put),
+            Some(put) if is_saved_put(put) && *interprets && self.excerpt.is_none() => {
+                returned_items(ledger, put)
+            }
             _ => Vec::new(),
         }
     }

@@ -140,6 +140,7 @@ impl Lanes {
         let is_finished = is_told || moment.history.watched().is_some();
         let idle = if is_finished { 0 } else { IDLE_CLIENTS_MAX };
         let clients = facts.clients.iter().map(|row| End::Client(row.glyph.id)).enumerate();
+        active.extend(moment.extras.focus.expected_clients.iter().map(|it| End::Client(it.0)));
         let mut clients =
             clients.filter(|(at, it)| *at < idle || active.contains(it)).map(|(_, it)| it);
         let mut owners = Vec::from_iter(clients.next());

@@ -284,6 +284,7 @@ impl<'a> Lineage<'a> {
         let replaces_it =
             |held: &Version| !held.same_as(version) && replaces(self.versioning, held, version);
         let fate = match self.order {
+            _ if !self.moment.index.interprets => Fate::Unknown,
             _ if live.is_some() && self.has_down_node(&replaces_it) => Fate::Outdated,
             Order::Time if live.is_some() && self.written == 1 => Fate::Current,
             Order::Time if live.is_some() || siblings.clone().any(|live| live.same_as(version)) => {

@@ -132,9 +132,14 @@ impl App {
         html! {
             <Side name={<&str>::from(column)} {exit} on_exit={&self.callbacks.on_exit}>
                 <div class="cards">{ for offers.map(|line| html! { <ChangeOffers {line} /> }) }</div>
+                <div class="cards">{ for self.edited_part().filter(|_| column == Column::Text) }</div>
                 <div key={<&str>::from(column)} class="cards">{ content }</div>
             </Side>
         }
+    }
+
+    fn edited_part(&self) -> Option<Html> {
+        self.model.document().edited_part().map(|title| html! { <EditedPart {title} /> })
     }
 
     /// Renders the list of steps, with the view's own controls above it.
@@ -151,7 +156,7 @@ impl App {
                 // A shopper's request has no row.
                 <div class="cards">{ for WatchedVisit::of(self.model.run()).map(|_| html! { <RequestCard panel={depiction.request.clone()} /> }) }</div>
                 <div class="cards">{ for (!self.presents).then(|| html! { <WaitingList flights={depiction.stage.flights.clone()} holds_all={depiction.network.is_yours} /> }) }</div>
-                <div class="cards">{ for self.model.document().edited_part().map(|title| html! { <EditedPart {title} /> }) }</div>
+                <div class="cards">{ for self.edited_part() }</div>
                 <Steps list={self.model.run().outline().step_list()} setup={self.model.run().outline().setup_panel()} on_panel={&callbacks.on_panel} on_point={&callbacks.on_point} />
                 <div class="cards">{ for self.invitation_to_change(depiction) }</div>
             </>

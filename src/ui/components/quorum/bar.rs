@@ -58,15 +58,15 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
                 { copies_stepper(panel, &link) }
                 { for answers }
                 if has_menu {
-                    { menu_button(props) }
+                    { menu_button(props, &link) }
                 } else {
-                    { arithmetic(panel) }
+                    { arithmetic(panel, &link) }
                 }
                 if is_in_row {
                     if panel.can_be_sloppy() {
                         { sloppy_switch(words::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }
                     }
-                    { risks(props) }
+                    { risks(props, &link) }
                 }
             </div>
             if has_menu {
@@ -94,7 +94,7 @@ fn menu(props: &QuorumBarProps, link: &AppLink) -> Html {
                     if panel.can_be_sloppy() {
                         <div onclick={after_switch}>{ sloppy_switch(labels::SLOPPY, panel.sloppy, props.idle_sloppy, link) }</div>
                     }
-                    { risks(props) }
+                    { risks(props, link) }
                 }
             </div>
         </div>
@@ -109,12 +109,17 @@ impl QuorumBarProps {
     }
 }
 
+/// Compares R + W with N, unless the class is asked about that.
+fn comparison(panel: &QuorumPanel, link: &AppLink) -> Option<&'static str> {
+    words::arithmetic(panel).filter(|_| !link.offer.hides_overlap)
+}
+
 /// Renders the comparison of R + W with N, and says so if stand-ins void its promise.
-fn arithmetic(panel: &QuorumPanel) -> Html {
+fn arithmetic(panel: &QuorumPanel, link: &AppLink) -> Html {
     let is_sloppy = matches!(panel.verdict, QuorumVerdict::SloppyOverlap { .. });
     html! {
         <span class="arithmetic" data-testid="arithmetic" data-verdict={variant(panel.verdict)}>
-            if let Some(comparison) = words::arithmetic(panel) {
+            if let Some(comparison) = comparison(panel, link) {
                 <span translate="no">{ comparison }{ if is_sloppy { "," } else { "" } }</span>
                 if is_sloppy { { " " }<span>{ words::BUT_SLOPPY }</span> }
             }
@@ -124,7 +129,7 @@ fn arithmetic(panel: &QuorumPanel) -> Html {
 
 /// Renders the button that opens the menu of further settings. In the presenter view, its label names the current protocol
 /// settings, because the bar has room and nothing else shows them.
-fn menu_button(props: &QuorumBarProps) -> Html {
+fn menu_button(props: &QuorumBarProps, link: &AppLink) -> Html {
     let panel = &props.panel;
     let rules = match props.form {
         BarForm::Presenter => {
@@ -134,7 +139,7 @@ fn menu_button(props: &QuorumBarProps) -> Html {
         }
         BarForm::Desk | BarForm::Phone => None,
     };
-    let has_words = rules.is_some() || props.has_label() && words::arithmetic(panel).is_some();
+    let has_words = rules.is_some() || props.has_label() && comparison(panel, link).is_some();
     let class = match rules {
         Some(_) => "opener named-rules",
         None if props.has_label() => "opener quorum-label",
@@ -144,17 +149,17 @@ fn menu_button(props: &QuorumBarProps) -> Html {
         <button class={classes!("button", class)} ~style={menu::anchor(MENU)} popovertarget={MENU}
             aria-label={(!has_words).then_some(words::MORE_SETTINGS)} title={words::MORE_SETTINGS} data-testid="quorum-more">
             { rules.unwrap_or_default() }
-            if props.has_label() { { arithmetic(panel) } }
+            if props.has_label() { { arithmetic(panel, link) } }
             if !has_words { { icon(Icon::More) } }
         </button>
     }
 }
 
-fn risks(props: &QuorumBarProps) -> Html {
+fn risks(props: &QuorumBarProps, link: &AppLink) -> Html {
     let is_in_menu = props.form != BarForm::Desk;
     html! {
         <p class="quorum-risks">
-            if !props.has_label() { { arithmetic(&props.panel) } }
+            if !props.has_label() { { arithmetic(&props.panel, link) } }
             <button id={OPEN_RISKS} class="plain-button" popovertarget={is_in_menu.then_some(MENU)} popovertargetaction={is_in_menu.then_some("hide")}
                 data-testid={OPEN_RISKS} onclick={props.on_panel.reform(|_| Panel::Risks)}>{ page::risks::TITLE }</button>
         </p>

@@ -52,12 +52,13 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
     let (file, report, record) =
         (Rc::clone(&props.preview.file), status.setter(), is_recording.setter());
     let body = preview(&file.content, &canvas);
+    let news = status.as_deref().or(props.preview.omission.as_deref());
     let footer = match (&props.preview.series, props.preview.too_narrow) {
         (_, Some(NeededWidth(needed))) => {
             footer(&export::too_narrow(needed.as_ref()), Html::default(), export::DOWNLOAD, None)
         }
         (None, _) => {
-            let note = status.as_deref().or((file.at == SimTime::ZERO).then_some(export::AT_START));
+            let note = news.or((file.at == SimTime::ZERO).then_some(export::AT_START));
             let copy = copy_button(Rc::clone(&file), canvas.clone(), report.clone());
             let save = Callback::from(move |_| {
                 if matches!(file.content, Content::Png(_)) && canvas::is_scrambled() {
@@ -91,7 +92,7 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
                 }
                 record.set(true);
             });
-            let note = status.as_deref().map_or_else(|| series.summary(), str::to_owned);
+            let note = news.map_or_else(|| series.summary(), str::to_owned);
             footer(&note, Html::default(), export::DOWNLOAD, Some(start))
         }
     };
