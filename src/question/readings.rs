@@ -4,6 +4,7 @@
 use super::measure::StoryMeasure;
 use super::scope::Scope;
 use super::{Moment, Rewrite, Solution, Solver, StoryQuestion};
+use crate::dynamo::ids::OpId;
 use crate::scenario::{LineLabel, TeacherLine};
 use crate::text::question as words;
 use std::ops::Range;
@@ -99,6 +100,13 @@ impl Solver<'_> {
         }
         questions.reverse();
         questions
+    }
+
+    /// Returns the last request that `question` names.
+    pub fn request_of(&self, question: &StoryQuestion, lines: &[TeacherLine]) -> Option<OpId> {
+        let reader = Reader { solver: self, lines, ask: question.ask, answer: question.answer };
+        let named = self.named_steps(reader.measures(), &reader.scope(question.moment));
+        self.played.steps[named.into_iter().max()?].op
     }
 
     fn scope_below(&self, lines: &[TeacherLine], ask: usize) -> Scope {

@@ -64,6 +64,10 @@ impl<'a> Cues<'a> {
         self.waiting_screens()?.answer()
     }
 
+    pub(in crate::app) fn answered_request(&self) -> Option<OpId> {
+        self.waiting_screens()?.answered_request()
+    }
+
     pub(in crate::app) fn withheld(&self) -> Option<Withheld> {
         self.waiting_screens()?.withheld()
     }

@@ -1,6 +1,7 @@
 //! What the class sees of a teacher's story between two presses: its stops, its results and its answers.
 
 use crate::depiction::{StageView, Withheld};
+use crate::dynamo::ids::OpId;
 use crate::question::{Review, Solver, StoryMeasure, StoryQuestion};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{LineLabel, TeacherLine};
@@ -35,6 +36,8 @@ pub(in crate::app) struct Screens {
     pub shown: usize,
     lines: Vec<TeacherLine>,
     review: Review,
+    /// The request that each question of `review` names, if any.
+    requests: Vec<Option<OpId>>,
 }
 
 /// Returns where `run` is just before the step that follows the first `steps`.
@@ -49,7 +52,9 @@ impl Screens {
         let mut screens = Self { lines: lines.to_vec(), ..Self::default() };
         if !screens.lines.is_empty() {
             let ledger = Ledger::of(run.whole_trace());
-            screens.review = Solver { run, played, ledger: &ledger }.review(lines);
+            let solver = Solver { run, played, ledger: &ledger };
+            screens.review = solver.review(lines);
+            screens.find_requests(&solver);
         }
         let cue_of = |steps: usize| {
             pauses.partition_point(|it| *it <= place_after(steps, run, played)).saturating_sub(1)
@@ -99,10 +104,22 @@ impl Screens {
     pub fn solve(&mut self, solver: &Solver<'_>) -> Option<usize> {
         let review = solver.review_again(&self.review, &self.lines);
         let before = std::mem::replace(&mut self.review, review);
+        self.find_requests(solver);
         let answer = |it: &StoryQuestion| Some(it.solution.as_ref().ok()?.right.answer.clone());
         let mut both = before.questions.iter().zip(&self.review.questions);
         let (changed, _) = both.find(|(old, new)| answer(old) != answer(new))?;
         self.all.iter().position(|it| it.shows == Shows::Stop(changed.ask))
+    }
+
+    fn find_requests(&mut self, solver: &Solver<'_>) {
+        let questions = self.review.questions.iter();
+        self.requests = questions.map(|it| solver.request_of(it, &self.lines)).collect();
+    }
+
+    /// Returns the request that the shown answer is about.
+    pub fn answered_request(&self) -> Option<OpId> {
+        let Shows::Answer(ask) = self.current()?.shows else { return None };
+        self.requests[self.review.questions.iter().position(|it| it.ask == ask)?]
     }
 
     pub fn current(&self) -> Option<Screen> {

@@ -52,6 +52,9 @@ impl Model {
         if self.risks.is_example(&self.run.document) && self.shown_risk() == Some(Risk::LostWrite) {
             occasion.highlight.get_or_insert(Highlight::Loss);
         }
+        occasion.highlight = occasion
+            .highlight
+            .or_else(|| self.run.cues().answered_request().map(Highlight::Request));
         // Other views may have a headline of their own.
         if let Some(demo) = self.run.mode.demo()
             && self.run.is_in_own_view()

@@ -49,6 +49,8 @@ pub(crate) enum Highlight {
     Edit { has_new_loss: bool, request: Option<OpId> },
     /// A what-if has kept `write`, which the scene as written loses. `sentence` says so.
     Rescue { write: OpId, sentence: Rc<str> },
+    /// The class was asked about this request.
+    Request(OpId),
     /// The run is an example of a lost write.
     Loss,
 }
@@ -133,6 +135,7 @@ impl Sources<'_> {
                 let result = self.run.of_request(*write)?;
                 Some(Headline { text: format!("{sentence} {}", result.text).into(), ..result })
             }
+            Highlight::Request(request) => self.run.of_request(*request),
             Highlight::Loss if self.of_view.is_some() => None,
             Highlight::Loss => self.run.of_lasting_loss(),
         }
