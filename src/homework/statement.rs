@@ -1,19 +1,20 @@
 //! What students are told of a story: its setup, its steps without their results, and all else that an answer depends on.
 
+mod rules;
 mod settings;
 
 use crate::depiction::PlacedRing;
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::message::Outcome;
 use crate::load::LoadedStory;
 use crate::notation::{self, SetupPart, SetupTopic};
 use crate::projection::placed_ring::placed_ring;
-use crate::question::{Assumptions, Review, Solution, Solver, StoryMeasure, shows_replicas};
-use crate::sim::command::{Area, Command};
-use crate::sim::story::{PlayedRun, RecordedStep, Story};
+use crate::question::{Review, Solution, Solver, StoryMeasure, shows_replicas};
+use crate::sim::command::Command;
+use crate::sim::story::{RecordedStep, Story};
 use crate::sim::world::World;
 use crate::text::page::statement as words;
 use crate::text::question;
+use rules::{has_faults, rules};
 use settings::Settings;
 use std::ops::Range;
 use std::rc::Rc;
@@ -73,6 +74,12 @@ impl Statement {
             Vec::from_iter(unasked.iter().flat_map(|key| placement(&run.played.story, world, key)))
         };
         let mut facts = placements(run.history.beginning());
+        if let [only] = unasked[..]
+            && !facts.is_empty()
+            && !names_keys(story)
+        {
+            facts.insert(0, words::only_key(only));
+        }
         facts.extend(rules(run, &assumptions, &solutions));
         let steps = run.played.story.steps().iter().zip(step_texts(story)).enumerate();
         let steps = steps.map(|(at, (step, text))| StatedStep {
@@ -115,9 +122,13 @@ impl Statement {
 }
 
 /// Returns the story's steps as its notation prints them.
-pub(super) fn notated_steps(LoadedStory { reading, .. }: &LoadedStory) -> Vec<String> {
-    let names_keys = keys(&reading.story).iter().any(|it| ***it != *reading.values.usual_key());
-    reading.story.steps().iter().map(|it| notation::line_of(it, names_keys)).collect()
+pub(super) fn notated_steps(story: &LoadedStory) -> Vec<String> {
+    let names_keys = names_keys(story);
+    story.reading.story.steps().iter().map(|it| notation::line_of(it, names_keys)).collect()
+}
+
+fn names_keys(LoadedStory { reading, .. }: &LoadedStory) -> bool {
+    keys(&reading.story).iter().any(|it| ***it != *reading.values.usual_key())
 }
 
 /// Returns the story's steps as students read them.
@@ -184,36 +195,6 @@ fn needed_stand_ins(candidates: impl Iterator<Item = NodeId>, n: u8) -> Vec<Node
         if all.iter().filter(|it| **it == node).count() < n.into() {
             all.push(node);
         }
-    }
-    all
-}
-
-fn has_faults(story: &Story) -> bool {
-    let mut areas = story.steps().iter().map(|it| it.command.area());
-    areas.any(|it| {
-        matches!(it, Area::Health | Area::Partition | Area::Link | Area::Belief | Area::Delivery)
-    })
-}
-
-/// Words the rules that the answers in `solutions` depend on.
-fn rules(run: &PlayedRun, assumptions: &Assumptions, solutions: &[&Solution]) -> Vec<String> {
-    let policy = &run.played.story.setup.policy;
-    let mut all =
-        Vec::from_iter(assumptions.repairs.iter().map(|it| settings::repair(*it, policy)));
-    let asks = |fits: fn(&StoryMeasure) -> bool| solutions.iter().any(|it| fits(&it.measure));
-    let has_failed_put =
-        run.ledger().iter().any(|it| it.is_write() && it.outcome == Some(Outcome::Unknown));
-    // The rule mustn't tell whether a put fails, if that is asked for.
-    let may_fail = has_failed_put
-        || asks(|it| matches!(it, StoryMeasure::Success(_))) && has_faults(&run.played.story);
-    if may_fail && asks(StoryMeasure::is_about_values) && !policy.has_leaders() {
-        all.push(words::FAILED_PUT_STAYS.to_owned());
-    }
-    if assumptions.needs_suspicions {
-        all.push(words::KNOWN_FAILURES.to_owned());
-    }
-    if assumptions.needs_dots {
-        all.push(words::REPLACES_WHAT_WAS_SEEN.to_owned());
     }
     all
 }

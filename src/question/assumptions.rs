@@ -5,6 +5,7 @@ use crate::dynamo::policy::{Detector, Policy, ReadRepair, Versioning};
 use crate::lesson::Answer;
 use crate::scenario::TeacherLine;
 use crate::sim::story::EVENTS_MAX;
+use crate::text::page::statement as words;
 use crate::time::SimDuration;
 
 /// A way in which a replica catches up.
@@ -23,6 +24,20 @@ impl CatchUp {
             Self::HintedHandoff => policy.hinted_handoff,
             Self::ReadRepair => policy.read_repair != ReadRepair::None,
             Self::AntiEntropy => policy.anti_entropy.is_some(),
+        }
+    }
+
+    /// Lists the repairs that `own` lacks, although `usual` has them.
+    pub(crate) fn switched_off(own: &Policy, usual: &Policy) -> Vec<Self> {
+        Self::ALL.into_iter().filter(|it| it.is_on(usual) && !it.is_on(own)).collect()
+    }
+
+    /// Says whether this repair runs under `policy`.
+    pub(crate) fn sentence(self, policy: &Policy) -> String {
+        match self {
+            Self::HintedHandoff => words::hinted_handoff(self.is_on(policy)).to_owned(),
+            Self::ReadRepair => words::read_repair(self.is_on(policy)).to_owned(),
+            Self::AntiEntropy => words::anti_entropy(policy.anti_entropy),
         }
     }
 

@@ -123,7 +123,7 @@ fn wording(topic: SetupTopic, text: &str, policy: &Policy) -> Wording {
         | SetupTopic::IdleRounds
         | SetupTopic::Clients => return Wording::Nothing,
     };
-    let rule = |it: CatchUp| Wording::Sentence(Need::Everything, repair(it, policy));
+    let rule = |it: CatchUp| Wording::Sentence(Need::Everything, it.sentence(policy));
     match setting {
         Setting::N => Wording::Sentence(Need::Ring, words::replicas(policy.quorum.n)),
         Setting::Count(count @ (QuorumCount::R | QuorumCount::W)) => {
@@ -147,15 +147,6 @@ fn wording(topic: SetupTopic, text: &str, policy: &Policy) -> Wording {
             Wording::Sentence(Need::Everything, words::LAST_WRITE_WINS.to_owned())
         }
         Setting::Knob(_) | Setting::Capacity => Wording::Notation(Need::Everything),
-    }
-}
-
-/// Says whether `repair` runs under `policy`.
-pub(super) fn repair(repair: CatchUp, policy: &Policy) -> String {
-    match repair {
-        CatchUp::HintedHandoff => words::hinted_handoff(repair.is_on(policy)).to_owned(),
-        CatchUp::ReadRepair => words::read_repair(repair.is_on(policy)).to_owned(),
-        CatchUp::AntiEntropy => words::anti_entropy(policy.anti_entropy),
     }
 }
 

@@ -105,6 +105,10 @@ pub(crate) fn leaves(nodes: &[String]) -> String {
     format!("{} {}", list(nodes), if nodes.len() == 1 { "leaves" } else { "leave" })
 }
 
+pub(crate) fn only_key(key: &str) -> String {
+    format!("All requests are for the key {key}.")
+}
+
 pub(crate) fn placement(key: &str, nodes: &str) -> String {
     format!("The replicas of {key} are {nodes}.")
 }
@@ -145,8 +149,23 @@ pub(crate) fn anti_entropy(every: Option<SimDuration>) -> String {
 
 pub(crate) const FAILED_PUT_STAYS: &str =
     "A put that gets too few answers fails, but stays on the nodes that it reached.";
+pub(crate) const OWN_COPY_FIRST: &str =
+    "A coordinator that is a replica counts its own copy first.";
+pub(crate) const CART_CHANGE: &str = "To add or remove an item, a client changes the cart as it last knew it, and puts that. It sends no get.";
+pub(crate) const UNION: &str = "A merge puts the union of the siblings that its client has read.";
 pub(crate) const REPLACES_WHAT_WAS_SEEN: &str = "A put replaces only the versions that its client has read or written, even if its clock is higher than others.";
 pub(crate) const KNOWN_FAILURES: &str = "A coordinator doesn't ask nodes that it knows to be unreachable. If too few are left, it refuses the request, and stores nothing.";
+
+/// Says whose clock stamps a put, and that all puts begin within `seconds`.
+pub(crate) fn timestamps(by_client: bool, seconds: u64, has_waits: bool) -> String {
+    let clock = if by_client {
+        "its client's clock"
+    } else {
+        "its coordinator's clock, unless its client's clock is wrong"
+    };
+    let all = if has_waits { "Apart from the waits, all" } else { "All" };
+    format!("A put's timestamp comes from {clock}. {all} puts begin within {seconds} s.")
+}
 
 pub(crate) fn already_knows(node: &str, peers: &[String]) -> String {
     format!("By now, {node} takes {} to be unreachable.", list(peers))

@@ -93,12 +93,22 @@ fn a_student_finds_the_key_from_the_statement_alone() {
 fn the_statement_adds_what_an_answer_depends_on_and_no_more() {
     let late_get =
         "Kill C\nAlice puts 1 via A\nRestart C\nWait 1 min\nAsk: ?\nAnswer: what C holds";
+    let reads = "Ask: ?\nAnswer: what Bob reads";
     let split = "5 nodes, W = 3\nSplit: A, B, C | D, E, Bob\nBob gets via D\nBob puts 1 via D\nAsk: ?\nAnswer: what D holds";
     for (story, said, unsaid) in [
         (format!("3 nodes, strict, hinted handoff off\n{late_get}"), "Anti-entropy runs", "Read repair"),
         // Either of the two would do, so neither changes the answer by itself.
         (format!("5 nodes\n{late_get}"), "Hinted handoff is on", "Read repair"),
         (split.to_owned(), "unreachable", "Anti-entropy"),
+        (format!("R = 1\nAlice puts 1 via A\nDrop the write to C\nBob gets via C\n{reads}"), "own copy first", "timestamp"),
+        (format!("5 nodes\nAlice puts 1 via A\nBob gets via A\n{reads}"), "for the key x", "own copy"),
+        (format!("Alice adds tea via A\nBob gets via A\n{reads}"), "sends no get", "union"),
+        (format!("Alice adds tea via A\nBob adds jam via B\nBob gets\nBob merges\nBob gets\n{reads}"), "union", "timestamp"),
+        (
+            format!("last write wins\nSet A's clock to +30 s\nAlice puts 1 via A\nWait 10 s\nBob puts 2 via B\nBob gets\n{reads}"),
+            "Apart from the waits, all puts begin within 1 s",
+            "union",
+        ),
         ("3 nodes\nAlice puts 1 via A\nAsk: ?\nAnswer: what C holds".to_owned(), "3 nodes", "Clients"),
         (
             "ring from 0 to 9\nA at 1, B at 4, C at 7\nx at 2\nAdd D at 3\nAsk: ?\nAnswer: who loses x".to_owned(),

@@ -62,7 +62,7 @@ impl Browser {
         loop {
             let Some(HomeworkView::Problem(page)) = self.model.homework() else { panic!("none") };
             let ProblemStage::Asks { number, words, .. } = page.stage else { break };
-            statements.push(json!([counts_in(&page.setup.sentences.join(" ")), words]));
+            statements.push(json!([settings_in(&page.setup.sentences.join(" ")), words]));
             self.send(HomeworkMsg::Answer(number, None));
         }
         let problem = &self.model.homework.problem.as_ref().unwrap().problem;
@@ -105,30 +105,30 @@ const REWORDED: [(&str, &str, &str); 8] = [
     ("A join", "the replicas of k2", "the replicas of k2 after the next steps"),
 ];
 
-/// Lists the N, W and R that a statement gives.
-fn counts_in(setup: &str) -> Vec<&str> {
-    ["N = ", "W = ", "R = "]
-        .iter()
-        .filter_map(|it| setup.get(setup.find(it)?..)?.get(..5))
-        .collect()
+/// Lists the N, W and R that a statement gives, its quorums' mode, and its system unless that is Dynamo.
+fn settings_in(setup: &str) -> Vec<&str> {
+    let counts =
+        ["N = ", "W = ", "R = "].iter().filter_map(|it| setup.get(setup.find(it)?..)?.get(..5));
+    let words = ["strict", "sloppy", "Cassandra", "Riak", "DynamoDB"];
+    counts.chain(words.into_iter().filter(|it| setup.contains(it))).collect()
 }
 
 /// Returns what 0.9.0 showed of each problem, with one correction: it hid the W that the smallest R follows from.
-/// Of each setup it keeps N, W and R, unless no question needs them.
+/// Of each setup it keeps the main settings, unless no question needs them.
 fn problems() -> Vec<Value> {
     let mut all = entries("problems.json");
     let counts = all.iter_mut().find(|it| it["title"] == "Counts").expect("a problem");
     counts["seen"]["statements"][0][0] = json!("Dynamo, 5 nodes, N = 5, W = 2, strict");
     for problem in &mut all {
-        let unneeded: &[char] = match text_of(&problem["title"]) {
-            "Riak without R" => &['W'],
-            "Quorum sizes" => &['R'],
-            "A join" => &['W', 'R'],
+        let unneeded: &[&str] = match text_of(&problem["title"]) {
+            "Riak without R" => &["W ="],
+            "Quorum sizes" => &["R ="],
+            "A join" => &["W =", "R =", "sloppy"],
             _ => &[],
         };
         for statement in problem["seen"]["statements"].as_array_mut().unwrap() {
-            let mut counts = counts_in(text_of(&statement[0]));
-            counts.retain(|it| !it.starts_with(unneeded));
+            let mut counts = settings_in(text_of(&statement[0]));
+            counts.retain(|it| !unneeded.iter().any(|start| it.starts_with(start)));
             statement[0] = json!(counts);
         }
     }
