@@ -8,7 +8,9 @@ use crate::app::visit::Visit;
 use crate::checked::narrow;
 use crate::depiction::{Focus, LectureCard, Omit, Withheld};
 use crate::dynamo::ids::{ClientId, OpId};
+use crate::dynamo::policy::Policy;
 use crate::projection::headline::LastCue;
+use crate::question::CatchUp;
 use crate::sim::command::Command;
 use crate::sim::story::{Stop, WhatIf};
 use crate::text::log;
@@ -224,6 +226,9 @@ impl<'a> Cues<'a> {
             let end = demo.screens.cue_of_answer().unwrap_or(cue + 1);
             remarks.extend(words::then(&demo.labels[cue..end.max(cue)].concat()));
         }
+        if self.asking_demo().is_some() && !demo.screens.all.is_empty() {
+            remarks.extend(self.missing_repairs());
+        }
         if state == DemoState::Over {
             remarks.extend(demo.contrast.clone());
         }
@@ -238,6 +243,18 @@ impl<'a> Cues<'a> {
         let is_headline = |asked: &str| question.as_ref().is_some_and(|it| it.ends_with(asked));
         let asked = asked.filter(|it| !is_headline(it) && (is_under_way || question.is_some()));
         Some(DemoPanel { slot, title, state, question, asked, remarks, way_back })
+    }
+
+    /// Names the repairs that the story has switched off. Nothing else on the screen shows that.
+    fn missing_repairs(&self) -> Vec<String> {
+        let own = &self.document.world().cluster().policy;
+        let usual = Policy::of_new_cluster(self.document.header().preset);
+        CatchUp::switched_off(own, &usual).into_iter().map(|it| it.sentence(own)).collect()
+    }
+
+    /// Returns true if a new rule makes a teacher's story ask its questions again.
+    pub(in crate::app) fn asks_again(&self) -> bool {
+        self.is_scene_as_opened() && self.demo.is_some_and(|it| it.screens.has_question())
     }
 
     /// Says what the lecturer's changes have done to the first `begun` cues of `demo`.

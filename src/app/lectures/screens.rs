@@ -200,6 +200,10 @@ impl Screens {
         matches!(screen.shows, Shows::Stop(line) if self.lines[line].label == LineLabel::Ask)
     }
 
+    pub fn has_question(&self) -> bool {
+        self.all.iter().any(|it| self.is_question(it))
+    }
+
     /// Returns true if a question is open, or the run is leading up to one. `is_waiting` is false while the steps below the
     /// shown screen play.
     pub fn awaits_answer(&self, is_waiting: bool) -> bool {

@@ -8,7 +8,7 @@ use crate::app::outbox::{Outbox, Refusal};
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::story::{Revised, StoryEditor};
-use crate::app::{FileMsg, Msg, Tone};
+use crate::app::{ClusterMsg, FileMsg, Msg, Tone};
 use crate::checked::saturate;
 use crate::depiction::End;
 use crate::dynamo::ids::{ClientId, Endpoint};
@@ -36,6 +36,19 @@ impl Msg {
             _ => false,
         };
         if is_setting { StoryMsg::FromStart(Box::new(self)).into() } else { self }
+    }
+}
+
+/// Returns true if `msg` sets a rule that can also change during a run.
+fn sets_rule(msg: &ClusterMsg) -> bool {
+    match msg {
+        ClusterMsg::SetKnob(knob, _) => !knob.is_fixed(),
+        ClusterMsg::SetQuorum { .. }
+        | ClusterMsg::Classic(_)
+        | ClusterMsg::SetCount(..)
+        | ClusterMsg::SetSloppy(_)
+        | ClusterMsg::ResetKnobs => true,
+        _ => false,
     }
 }
 
@@ -103,6 +116,8 @@ impl StoryEditor<'_> {
         };
         let header = match (msg, edit) {
             _ if !self.editing().can_edit() => None,
+            // In a lecture, that's a what-if, wherever the lecturer makes it.
+            (Msg::Cluster(msg), _) if sets_rule(msg) && self.editing().cues().asks_again() => None,
             (_, Some(edit)) => {
                 let Some(Some(header)) = self.outbox.accept(edit.apply(self.document.header()))
                 else {

@@ -3,7 +3,9 @@
 use super::Browser;
 use crate::app::lectures::state::DemoState;
 use crate::app::story::TextMsg;
-use crate::app::{BranchMsg, ClusterMsg, ExportMsg, FileMsg, Request, TimeMsg, ViewMsg, update};
+use crate::app::{
+    BranchMsg, ClusterMsg, ExportMsg, FileMsg, Msg, Request, TimeMsg, ViewMsg, update,
+};
 use crate::depiction::StageView;
 use crate::dynamo::policy::{Knob, Policy, Versioning};
 use crate::export::{self, Look};
@@ -168,7 +170,11 @@ fn a_question_holds_a_write_in_flight_and_shows_who_acts_next() {
     assert_eq!(waiting.count(), 1);
     assert!(hall.picture().contains(&"Ben".to_owned()), "{:?}", hall.picture());
     assert!(hall.button().starts_with("Ben gets via C"), "{}", hall.button());
-    assert!(hall.model.demo_panel().unwrap().remarks[0].contains("Drop the read to A"));
+    let remarks = hall.model.demo_panel().unwrap().remarks;
+    assert!(
+        matches!(&remarks[..], [step, rule] if step.contains("Drop the read to A") && rule.contains("Read repair")),
+        "{remarks:?}"
+    );
     assert_eq!(hall.next(), "Answer: 0");
     assert!(hall.model.answer_with_verdict().unwrap().contains("linearizable"));
 
@@ -254,14 +260,17 @@ fn a_what_if_names_every_change() {
 
 #[test]
 fn a_rule_after_the_end_returns_to_the_first_question_that_it_changes() {
-    let mut hall = Browser::presenting(CART);
-    hall.next_until("That was all.");
-    let rules = &hall.model.history().world().cluster().policy;
-    let new = Policy { versioning: Versioning::LastWriteWins, ..rules.clone() };
-    hall.send(ClusterMsg::SetKnob(Knob::Versioning, Knob::Versioning.value(&new)));
-    assert!(hall.headline().ends_with("What does the desk get?"), "{}", hall.headline());
-    assert!(hall.verdicts().is_empty());
-    assert!(hall.next().contains("pad"));
+    for is_in_setup in [false, true] {
+        let mut hall = Browser::presenting(CART);
+        hall.next_until("That was all.");
+        let rules = &hall.model.history().world().cluster().policy;
+        let new = Policy { versioning: Versioning::LastWriteWins, ..rules.clone() };
+        let msg = Msg::from(ClusterMsg::SetKnob(Knob::Versioning, Knob::Versioning.value(&new)));
+        hall.send(if is_in_setup { msg.for_setup() } else { msg });
+        assert!(hall.headline().ends_with("What does the desk get?"), "{}", hall.headline());
+        assert!(hall.verdicts().is_empty());
+        assert!(hall.next().contains("pad"));
+    }
 }
 
 #[test]
