@@ -446,7 +446,8 @@ impl Model {
             FileMsg::ShowCode => {
                 // The QR code covers the stage.
                 self.run.playback.pause();
-                self.outbox.requests.push(Request::ShowCode(self.link_for_class()));
+                let link = self.link_for_class();
+                self.outbox.requests.push(Request::ShowCode(link));
             }
             FileMsg::Exports(msg) => {
                 self.run.playback.pause();

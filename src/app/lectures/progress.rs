@@ -95,7 +95,7 @@ impl<'a> Cues<'a> {
         let demo = self.scripted_demo().filter(|_| self.shows_only_facts())?;
         let here = self.document.here();
         let has_begun = |cue: &Stop| *cue < here || *cue == here && demo.until.is_some();
-        let cue = demo.stops[..demo.labels.len()].iter().rposition(has_begun)?;
+        let cue = demo.stops.iter().take(demo.labels.len()).rposition(has_begun)?;
         let earlier = self.document.history().commands().iter();
         let earlier = earlier.take_while(|it| it.after < demo.stops[cue].cursor);
         let first_request = OpId(narrow(earlier.filter(|it| it.command.takes_op()).count()));
@@ -222,9 +222,12 @@ impl<'a> Cues<'a> {
         };
         let begun = cue.map_or(usize::MAX, |cue| cue + usize::from(state == DemoState::Playing));
         let mut remarks = self.remarks_on_changes(demo, begun, &state);
-        if let Some(cue) = cue.filter(|_| self.asking_demo().is_some() && next.is_none()) {
-            let end = demo.screens.cue_of_answer().unwrap_or(cue + 1);
-            remarks.extend(words::then(&demo.labels[cue..end.max(cue)].concat()));
+        if let Some(cue) = cue.filter(|_| self.asking_demo().is_some()) {
+            let end = demo.screens.cue_of_answer().unwrap_or(cue + usize::from(next.is_none()));
+            let steps = demo.labels[cue..end.max(cue)].concat();
+            // The button names the first step, unless it leads to another question.
+            remarks
+                .extend(words::then(steps.get(usize::from(next.is_none())..).unwrap_or_default()));
         }
         if self.asking_demo().is_some() && !demo.screens.all.is_empty() {
             remarks.extend(self.missing_repairs());

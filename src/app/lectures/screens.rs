@@ -231,11 +231,10 @@ impl Screens {
         stops.map(|it| it.cue).find(|cue| *cue > own.unwrap_or(current).cue)
     }
 
-    /// Returns the index of the pause at which the next answer is shown.
+    /// Returns the index of the pause at which the shown question is answered.
     pub fn cue_of_answer(&self) -> Option<usize> {
-        let mut later = self.all.iter().skip(self.shown + 1);
-        let next = later.find(|it| it.shows != Shows::Result)?;
-        matches!(next.shows, Shows::Answer(_)).then_some(next.cue)
+        let Shows::Stop(ask) = self.current()?.shows else { return None };
+        Some(self.all.iter().find(|it| it.shows == Shows::Answer(ask))?.cue)
     }
 
     /// Returns the index of the screen of the story's last question, if no question is left to answer.

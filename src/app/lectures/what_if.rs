@@ -64,6 +64,13 @@ impl DemoPlayer<'_> {
         }
     }
 
+    /// Replays a teacher's story with a change that the lecturer has just made, so that the run has its later steps again.
+    pub(in crate::app) fn complete_what_if(&mut self) {
+        if Cues::of(self.mode, self.document).asks_again() && self.vary_demo() {
+            self.outbox.remember();
+        }
+    }
+
     /// Plays the lecture's prepared run with the lecturer's changes. Returns false if there are no changes.
     pub(super) fn play_what_if(&mut self) -> bool {
         let has_changed = self.vary_demo();

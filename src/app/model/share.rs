@@ -101,7 +101,8 @@ impl Model {
 
     /// Returns a short link for students, as in a QR code. A story with a question opens at the stop that it has reached, and
     /// hides what follows.
-    pub(in crate::app) fn link_for_class(&self) -> String {
+    pub(in crate::app) fn link_for_class(&mut self) -> String {
+        self.demo_player().complete_what_if();
         let asks = self.run.document.header().lines().iter().any(|it| it.label == LineLabel::Ask);
         let is_story = asks && self.own_history().is_none();
         match is_story.then(|| self.run.link_as_lecture(Reader::Audience)).flatten() {

@@ -257,10 +257,9 @@ pub(crate) fn with_verdict(answer: &str, headline: &str) -> String {
     format!("{}. {}", answer.trim_end_matches('.'), super::workbench::split(headline).0)
 }
 
-/// Lists a question's steps after the first, which its button names.
-pub(crate) fn then(all: &[String]) -> Option<String> {
-    let rest = all.get(1..).filter(|it| !it.is_empty())?;
-    Some(format!("Then: {}", steps(rest)))
+/// Lists the steps that are yet to play before a question is answered.
+pub(crate) fn then(rest: &[String]) -> Option<String> {
+    (!rest.is_empty()).then(|| format!("Then: {}", steps(rest)))
 }
 
 pub(crate) fn deviation(names: &Names, Deviation { command, blocker, .. }: &Deviation) -> String {

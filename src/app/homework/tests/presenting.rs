@@ -155,6 +155,8 @@ fn stacked_questions_stay_open_until_each_is_answered() {
     let story =
         STALE.replace("Note: SECRET note", "Ask: And C?\nAnswer: who holds 5 after the next steps");
     let mut hall = Browser::presenting(&story);
+    hall.next_until("What does Cy read?");
+    assert!(hall.model.demo_panel().unwrap().remarks[0].contains("Cy gets via C"));
     hall.next_until("And C?");
     assert_eq!((hall.next(), hall.verdicts()), ("Answer: 4".to_owned(), Vec::new()));
     assert_eq!(hall.button(), SHOW_ANSWER);
@@ -229,9 +231,6 @@ fn a_code_opens_at_its_question_and_hides_what_follows() {
         let mut hall = Browser::presenting(STALE);
         hall.next_until("What does Cy read?");
         change.into_iter().for_each(|it| hall.send(it));
-        if hall.model.demo_panel().unwrap().state == DemoState::Changed {
-            hall.send(TimeMsg::Cue);
-        }
         let mut student = Browser::at(&hall.code());
         assert_eq!(student.headline(), "What does Cy read?");
         assert_eq!(student.model.history().done().len(), hall.model.history().done().len());
