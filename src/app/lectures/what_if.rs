@@ -66,7 +66,8 @@ impl DemoPlayer<'_> {
 
     /// Replays a teacher's story with a change that the lecturer has just made, so that the run has its later steps again.
     pub(in crate::app) fn complete_what_if(&mut self) {
-        if Cues::of(self.mode, self.document).asks_again() && self.vary_demo() {
+        let cues = Cues::of(self.mode, self.document);
+        if cues.asks_again() && cues.has_unplayed_cue() && self.vary_demo() {
             self.outbox.remember();
         }
     }

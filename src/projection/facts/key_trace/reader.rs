@@ -8,12 +8,13 @@ use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, MessageKind, RequestBody};
 use crate::dynamo::note::{DecisionStep, HintFate, Note};
 use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::value::Value;
 use crate::projection::clocks;
 use crate::projection::facts::stored;
 use crate::projection::request::RequestView;
 use crate::projection::views::ViewMoment;
 use crate::projection::why::end;
-use crate::sim::command::ClientOp;
+use crate::sim::command::{ClientOp, Invocation};
 use crate::sim::flight::{Flight, FlightId, Loss};
 use crate::sim::story::CartChange;
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
@@ -68,6 +69,23 @@ fn is_effect(event: &TraceEvent, first: &TraceEvent) -> bool {
     matches!(event.kind, Answered(..) | Noted(..) | Sent(_))
         && event.cause >= Some(first.number)
         && !is_own_refusal
+}
+
+/// Returns what `request`, which the command at `event` sends, does to its client's copy of the shown cart.
+fn cart_change(
+    moment: ViewMoment<'_>,
+    request: &Invocation,
+    event: &TraceEvent,
+) -> Option<CartChange> {
+    let is_cart = matches!(request.operation.written(), Some(Value::Cart(_)));
+    if !is_cart || request.key != moment.selection.key {
+        return None;
+    }
+    CartChange::guess(
+        request,
+        &moment.index.ledger,
+        &moment.history.world_with_events(event.number),
+    )
 }
 
 /// Returns true if the Sequence view draws this message from the moment it's sent, whether or not it turns out to have an
@@ -174,9 +192,7 @@ impl Reader {
         match &event.kind {
             TraceKind::Commanded(command) => {
                 before.iter().for_each(|before| self.read_command(moment, command, before));
-                let put = command.request().zip(before.as_deref());
-                self.cart_change = put
-                    .and_then(|(put, world)| CartChange::guess(put, &moment.index.ledger, world));
+                self.cart_change = command.request().and_then(|it| cart_change(moment, it, event));
             }
             TraceKind::Waited(passed) => {
                 self.end_wait(*passed);
@@ -330,7 +346,8 @@ impl Reader {
         }
         let is_merge = matches!(cause.map(|it| &it.kind), Some(TraceKind::Commanded(command))
             if command.request().is_some_and(|it| matches!(it.operation, ClientOp::Merge(_))));
-        let change = self.cart_change.take().filter(|it| it.added.is_empty());
+        let is_plain = request.condition().is_none();
+        let change = self.cart_change.take().filter(|it| it.added.is_empty() && is_plain);
         let span = Span::open(self.now());
         let calls = &mut self.key_trace.calls;
         let others = self
