@@ -239,24 +239,15 @@ impl DepictionCache {
     fn make_step(&mut self, view: &View<'_>, before: Option<&Stage>) -> StepPicture {
         let View { history, time: now, selection } = *view;
         let world = history.world();
-        if self.shows_only_facts != selection.shows_only_facts {
-            self.shows_only_facts = selection.shows_only_facts;
-            (self.index, self.timeline, self.views) = Default::default();
-        }
-        let mut index = self.take_index(history);
-        index.withholds_verdicts = self.extras.purpose.is_lesson()
-            || selection.hides_verdict
-            || selection.withheld.is_some();
+        let index = self.take_index_for(history, selection);
         let groups = Groups::of(world);
         let blank = self.blank_layout(view);
         let key = key_on_stage(world, selection);
 
         let versions = self.live_versions(&index, view, key);
-        let lost_ops = if index.interprets {
-            lost_writes(&index.ledger, world, world.now(), key)
-        } else {
-            Vec::new()
-        };
+        let lost_ops =
+            index.interprets.then(|| lost_writes(&index.ledger, world, world.now(), key));
+        let lost_ops = lost_ops.unwrap_or_default();
         let live = &versions;
         let lost = &lost_ops[..];
         let extras = &self.extras;
@@ -317,6 +308,19 @@ impl DepictionCache {
             lost: lost_ops,
             has_panels: false,
         }
+    }
+
+    /// Works like [`Self::take_index`], and leaves out the verdicts that `selection` or a lesson hides.
+    fn take_index_for(&mut self, history: &History, selection: &Selection) -> TraceIndex {
+        if self.shows_only_facts != selection.shows_only_facts {
+            self.shows_only_facts = selection.shows_only_facts;
+            (self.index, self.timeline, self.views) = Default::default();
+        }
+        let mut index = self.take_index(history);
+        index.withholds_verdicts = self.extras.purpose.is_lesson()
+            || selection.hides_verdict
+            || selection.withheld.is_some();
+        index
     }
 
     fn blank_layout(&self, view: &View<'_>) -> Layout {

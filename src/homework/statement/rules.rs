@@ -72,7 +72,7 @@ fn about_timestamps(run: &PlayedRun) -> Option<String> {
         return None;
     }
     let mut puts = run.ledger().iter().filter(|it| it.is_write());
-    let (first, last) = (puts.next()?, puts.last()?);
+    let (first, last) = (puts.next()?, puts.next_back()?);
     let during = run
         .history
         .commands()

@@ -147,11 +147,10 @@ pub(crate) fn anti_entropy(every: Option<SimDuration>) -> String {
     }
 }
 
-pub(crate) const FAILED_PUT_STAYS: &str =
-    "A put that gets too few answers fails, but stays on the nodes that it reached.";
+pub(crate) const FAILED_PUT_STAYS: &str = "A put counts as saved only if it gets enough replies. Otherwise it fails, but stays on the nodes that it reached.";
 pub(crate) const OWN_COPY_FIRST: &str =
     "A coordinator that is a replica counts its own copy first.";
-pub(crate) const CART_CHANGE: &str = "To add or remove an item, a client changes the cart as it last knew it, and puts that. It sends no get.";
+pub(crate) const CART_CHANGE: &str = "To add or remove an item, a client changes the cart as it last knew it, and puts that. It sends no get, and knows what the cart starts as.";
 pub(crate) const UNION: &str = "A merge puts the union of the siblings that its client has read.";
 pub(crate) const REPLACES_WHAT_WAS_SEEN: &str = "A put replaces only the versions that its client has read or written, even if its clock is higher than others.";
 pub(crate) const KNOWN_FAILURES: &str = "A coordinator doesn't ask nodes that it knows to be unreachable. If too few are left, it refuses the request, and stores nothing.";
