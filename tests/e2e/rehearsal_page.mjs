@@ -47,6 +47,8 @@ export async function readProfile() {
 /** Opens a page whose time passes only in `window.advance`. An error in it fails the script. */
 export async function rehearsalPage() {
   const options = launchOptions();
+  // Until the last split, one part holds most of the code, and exceeds Chromium's limit of 8 MB for linking at once.
+  options.args.push('--enable-features=WebAssemblyUnlimitedSyncCompilation');
   const shell = `${options.executablePath}-headless-shell`;
   const browser = await chromium.launch(existsSync(shell) ? { ...options, executablePath: shell } : options);
   const page = await browser.newPage();
