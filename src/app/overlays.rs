@@ -5,19 +5,16 @@ use crate::app::state::other_system::OtherSystem;
 use crate::app::state::side_by_side::SideBySide;
 use crate::app::state::why::{Comparison, Why};
 use crate::app::{Speed, TimeMsg};
-use crate::check::why::{Inquiry, Known, Question};
+use crate::check::why::{Inquiry, Precomputed, Question};
 use crate::depiction::{self, SystemReplay, WhyPanel};
-use crate::projection::{Selection, systems, why};
+use crate::projection::{Selection, systems};
 use crate::sim::history::History;
 use crate::text::why as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// How many batches of replay steps run in each frame, to answer "why?". With several batches, several short replays can
-/// finish in one frame.
+/// How many slices of forks run at once where no clock limits them. That's enough for most explanations of a short run.
 const SLICES: u32 = 6;
-
-const SLICE_STEPS: u32 = 250;
 
 /// In a run with at most this many events, the replays that answer "why?" start in the first frame. In a longer run,
 /// collecting the possible causes fills that frame, so the replays start in the next.
@@ -79,8 +76,18 @@ impl Overlays {
 
     /// Returns true while `WhyMsg::Work` has something to do.
     pub(crate) fn has_forks_to_run(&self) -> bool {
-        self.why.as_ref().is_some_and(|why| !why.inquiry.is_done())
-            || self.sides().is_some_and(|sides| sides.depiction.is_none())
+        self.why.as_ref().is_some_and(|why| why.has_news() || !why.inquiry.is_done())
+            || self.is_building_sides()
+    }
+
+    fn is_building_sides(&self) -> bool {
+        self.sides().is_some_and(|sides| sides.depiction.is_none())
+    }
+
+    /// Returns true if the next work is an explanation's forks, which change nothing on screen until they have news.
+    pub(crate) fn is_searching(&self) -> bool {
+        self.why.as_ref().is_some_and(|why| !why.has_news() && !why.inquiry.is_done())
+            && !self.is_building_sides()
     }
 
     /// Opens the explanation that answers `question` at the playhead. Returns false if there is none.
@@ -88,15 +95,13 @@ impl Overlays {
         &mut self,
         question: Question,
         document: &Document,
-        known: Known<'_>,
+        known: Precomputed<'_>,
     ) -> bool {
         let history = document.history();
         let Some(inquiry) = Inquiry::knowing(history, document.time(), question, known) else {
             return false;
         };
-        let panel = Rc::new(why::panel(&inquiry, history));
-        self.why =
-            Some(Box::new(Why { inquiry, run: document.run_stamp(), panel, comparison: None }));
+        self.why = Some(Box::new(Why::new(inquiry, document)));
         self.other_system = None;
         if history.world().trace_length() <= SHORT_RUN_EVENTS {
             self.run_forks(history);
@@ -145,14 +150,12 @@ impl Overlays {
         if let Some(comparison) = &mut why.comparison
             && comparison.sides.depiction.is_none()
         {
-            return comparison.build(&why.inquiry, SLICE_STEPS);
+            return comparison.build(&why.inquiry);
         }
-        let progress = |it: &Inquiry| (it.steps().is_some(), it.is_done());
-        let before = progress(&why.inquiry);
-        (0..SLICES).for_each(|_| why.inquiry.advance(history, SLICE_STEPS));
-        if progress(&why.inquiry) != before {
-            why.panel = Rc::new(why::panel(&why.inquiry, history));
+        if !why.has_news() {
+            (0..SLICES).for_each(|_| why.search(history));
         }
+        why.show_news(history);
     }
 
     pub(super) fn open_fork(

@@ -45,6 +45,17 @@ pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snaps
 }
 
 impl Model {
+    /// Runs an explanation's forks while `has_time` returns true, or until they have something to show. Nothing on screen
+    /// changes before the next [`WhyMsg::Work`].
+    pub(crate) fn search_causes(&mut self, mut has_time: impl FnMut() -> bool) {
+        while self.run.overlays.is_searching()
+            && has_time()
+            && let Some(why) = &mut self.run.overlays.why
+        {
+            why.search(self.run.document.history());
+        }
+    }
+
     fn handle(&mut self, msg: Msg) {
         match msg {
             // A slice of the replays changes nothing else, so the depiction stays cached.

@@ -48,7 +48,9 @@ pub(crate) use action::ActionKind;
 pub use action::{Action, Undo};
 pub use change::{Change, Rule};
 pub use details::{Cargo, Deciding, ForkResult, Obstacle, QueueEffect, Wait};
-pub(crate) use evidence::{Known, Scripted, has_received, key_of, removed_items, returned_items};
+pub(crate) use evidence::{
+    Precomputed, Scripted, has_received, key_of, removed_items, returned_items,
+};
 pub use fact::Fact;
 pub use fork::Trial;
 pub use merging::MergingFact;
@@ -100,7 +102,7 @@ impl Inquiry {
     /// Starts explaining `question` about the run up to its cursor. Returns `None` if the question's subject doesn't exist
     /// at `now`.
     pub fn new(history: &History, now: SimTime, question: Question) -> Option<Self> {
-        Self::knowing(history, now, question, Known::default())
+        Self::knowing(history, now, question, Precomputed::default())
     }
 
     /// Works like [`Self::new`], but takes what is `known` instead of working it out from the run.
@@ -108,7 +110,7 @@ impl Inquiry {
         history: &History,
         now: SimTime,
         question: Question,
-        known: Known<'_>,
+        known: Precomputed<'_>,
     ) -> Option<Self> {
         let evidence = Evidence::new(history, now, question, known)?;
         let mut candidates = Candidates::find(history, &evidence)?;

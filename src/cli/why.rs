@@ -4,7 +4,7 @@ use super::CommandOutput;
 use super::source::{LoadError, PlayedSource, Why};
 use crate::app::verdicts;
 use crate::check::findings::Findings;
-use crate::check::why::{Inquiry, Known, Question};
+use crate::check::why::{Inquiry, Precomputed, Question};
 use crate::depiction::{Depiction, WhyPanel};
 use crate::dynamo::ids::OpId;
 use crate::projection::headline::Headlines;
@@ -178,7 +178,7 @@ fn explain(
         has_visits: world.shop().is_some(),
         ..Report::default()
     };
-    let known = Known { story, ledger: None };
+    let known = Precomputed { story, ledger: None };
     if let Some(mut inquiry) = question.and_then(|it| Inquiry::knowing(history, now, it, known)) {
         while !inquiry.is_done() {
             inquiry.advance(history, u32::MAX);

@@ -1,6 +1,6 @@
 //! Explains a problem's answers, each with the lead sentence of **Why?**.
 
-use crate::check::why::{Inquiry, Known, Question};
+use crate::check::why::{Inquiry, Precomputed, Question};
 use crate::load::LoadedStory;
 use crate::question::{Review, Solver};
 use crate::sim::history::Cursor;
@@ -19,7 +19,7 @@ pub(super) fn reasons(mut story: LoadedStory, review: &Review) -> Vec<Option<Str
 fn lead(run: &mut PlayedRun, question: Question, at: Cursor) -> Option<String> {
     run.history.seek(at);
     let (history, world) = (&run.history, run.history.world());
-    let known = Known { story: Some(&run.played), ledger: None };
+    let known = Precomputed { story: Some(&run.played), ledger: None };
     let mut inquiry = Inquiry::knowing(history, world.now(), question, known)?;
     while inquiry.steps().is_none() {
         inquiry.advance(history, u32::MAX);

@@ -16,13 +16,14 @@ use crate::app::change::ChangeLine;
 use crate::app::story::TextMsg;
 use crate::app::{
     self, CompareMsg, EarlierRuns, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model,
-    Msg, Panel, PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
+    Msg, Panel, PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg, WhyMsg,
 };
 use crate::depiction::{Action, StandingGroup};
 use crate::text::page::help::ShortcutAction;
 use callbacks::Callbacks;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use js_sys::Date;
 use notes::{Notes, NotesMsg};
 use std::ops::Range;
 use std::rc::Rc;
@@ -45,6 +46,9 @@ mod timeline;
 mod view;
 mod work;
 mod workbench;
+
+/// How long an explanation's forks may run in each frame. The rest of its 16 ms is for the last slice, and for the browser.
+const SEARCH_MS: f64 = 11.0;
 
 /// The storage key for the run.
 const RUN: &str = "quorumscope.run";
@@ -216,6 +220,11 @@ impl Component for App {
                 self.apply(msg, context);
                 // On a phone, the list may have pushed the stage out of sight.
                 browser::after_render(browser::scroll_to_top);
+            }
+            PageMsg::App(Msg::Why(WhyMsg::Work)) if self.model.run().overlays().is_searching() => {
+                let until = Date::now() + SEARCH_MS;
+                self.model.search_causes(|| Date::now() < until);
+                return false;
             }
             PageMsg::App(msg) => self.apply(msg, context),
             PageMsg::Inspect(msg) => self.inspect(msg, context),

@@ -467,7 +467,9 @@ async function measureWhy(browser, address) {
       find('#ask-why').click();
       do await frame(); while (!find('.cause'));
       measured.push(performance.now() - begin);
-      while (find('.alternative:disabled')) await frame();
+      while (!find('.alternative')) await frame();
+      // Nobody closes it in the frame that shows the result.
+      await frame();
       find('[data-testid=close-why]').click();
       await frame();
     }

@@ -7,7 +7,7 @@ use crate::app::outbox::Outbox;
 use crate::app::runs::open::with_values;
 use crate::app::state::panel::Panel;
 use crate::app::{Offer, Playback, Speed, Tone};
-use crate::check::why::{Known, Question};
+use crate::check::why::{Precomputed, Question};
 use crate::depiction::ValueKind;
 use crate::depiction::{FlightRole, Focus, KeysChoice, Prompt, StageView, Withheld};
 use crate::dynamo::ids::NodeId;
@@ -216,7 +216,7 @@ impl OpenRun {
         self.playback.pause();
         let story = self.story_to_save();
         let ledger = self.caches.depiction.get_mut().shared_ledger(self.document.history());
-        let known = Known { story: story.as_deref(), ledger: Some(ledger) };
+        let known = Precomputed { story: story.as_deref(), ledger: Some(ledger) };
         if question.is_some_and(|it| self.overlays.explain(it, &self.document, known)) {
             self.selection.node = None;
             self.selection.message = None;

@@ -1,6 +1,7 @@
 //! The open explanation, and the fork that is compared with its run.
 
 use super::side_by_side::{Replay, SideBySide, Summary};
+use crate::app::document::Document;
 use crate::check::why::{Inquiry, Trial};
 use crate::depiction::WhyPanel;
 use crate::projection::{Selection, why};
@@ -9,6 +10,9 @@ use crate::text;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
+/// How many simulator steps a fork or a replay takes at a time. That's about a millisecond in the page.
+const SLICE_STEPS: u32 = 250;
+
 #[derive(Debug)]
 pub(in crate::app) struct Why {
     pub inquiry: Inquiry,
@@ -16,6 +20,57 @@ pub(in crate::app) struct Why {
     pub run: (BranchId, usize),
     pub panel: Rc<WhyPanel>,
     pub comparison: Option<Comparison>,
+    /// How far the inquiry had got when `panel` was made.
+    shown: Found,
+}
+
+/// What an inquiry has found so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Found {
+    Nothing,
+    Causes,
+    Alternatives,
+}
+
+impl Found {
+    fn by(inquiry: &Inquiry) -> Self {
+        if inquiry.is_done() {
+            Self::Alternatives
+        } else if inquiry.steps().is_some() {
+            Self::Causes
+        } else {
+            Self::Nothing
+        }
+    }
+}
+
+impl Why {
+    pub fn new(inquiry: Inquiry, document: &Document) -> Self {
+        Self {
+            run: document.run_stamp(),
+            panel: Rc::new(why::panel(&inquiry, document.history())),
+            comparison: None,
+            shown: Found::by(&inquiry),
+            inquiry,
+        }
+    }
+
+    /// Runs one slice of the forks, and leaves the panel as it is.
+    pub fn search(&mut self, history: &History) {
+        self.inquiry.advance(history, SLICE_STEPS);
+    }
+
+    /// Returns true if the forks have found something that the panel lacks.
+    pub fn has_news(&self) -> bool {
+        Found::by(&self.inquiry) != self.shown
+    }
+
+    pub fn show_news(&mut self, history: &History) {
+        if self.has_news() {
+            self.panel = Rc::new(why::panel(&self.inquiry, history));
+            self.shown = Found::by(&self.inquiry);
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -42,11 +97,11 @@ impl Comparison {
         Self { change, trial, sides }
     }
 
-    /// Advances two replays by up to `steps` steps each: the original run, and the run with one change. Draws them once
+    /// Advances two replays by one slice each: the original run, and the run with one change. Draws them once
     /// both are complete.
-    pub fn build(&mut self, inquiry: &Inquiry, steps: u32) {
+    pub fn build(&mut self, inquiry: &Inquiry) {
         let SideBySide { runs, end, summary, .. } = &mut self.sides;
-        if runs.each_mut().map(|run| run.build(*end, steps)) == [true; 2] {
+        if runs.each_mut().map(|run| run.build(*end, SLICE_STEPS)) == [true; 2] {
             let mut difference = why::first_difference(&runs[0].history, &runs[1].history);
             if let Some(it) = difference.as_mut().filter(|_| self.trial.delay > SimDuration::ZERO) {
                 it.text = text::why::with_delay(&it.text, self.trial.delay).into();

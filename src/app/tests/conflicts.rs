@@ -40,6 +40,28 @@ fn explained(model: &mut Model, msg: WhyMsg) -> &Inquiry {
 }
 
 #[test]
+fn a_search_in_the_time_given_finds_what_one_without_a_limit_does() {
+    let puts = "Ann puts y = 1 via A;".repeat(190);
+    let story = format!(
+        "story=3 nodes, R = 1, W = 1, strict, anti-entropy off;Cut off C, Bob;Ann puts 1 via A;{puts}Bob gets via C"
+    );
+    let [mut whole, mut sliced] = [(); 2].map(|()| workbench(&story));
+    explained(&mut whole, WhyMsg::AskAboutStage);
+    update(&mut sliced, WhyMsg::AskAboutStage);
+    assert!(sliced.run().overlays().is_searching());
+    while sliced.run().overlays().has_forks_to_run() {
+        if sliced.run().overlays().is_searching() {
+            let (before, mut slices) = (sliced.run().overlays().why(), 0..2);
+            sliced.search_causes(|| slices.next().is_some());
+            assert_eq!(sliced.run().overlays().why(), before);
+        } else {
+            update(&mut sliced, WhyMsg::Work);
+        }
+    }
+    assert_eq!(sliced.run().overlays().why(), whole.run().overlays().why());
+}
+
+#[test]
 fn why_explains_the_siblings_first_and_their_delay_second() {
     let mut model = workbench("workbench");
     for node in replicas(&model).split_off(1) {

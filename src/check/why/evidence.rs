@@ -40,7 +40,7 @@ pub(super) struct Evidence {
 
 /// What the asker already knows about the run. An inquiry works out the rest itself, which takes a replay.
 #[derive(Default)]
-pub(crate) struct Known<'a> {
+pub(crate) struct Precomputed<'a> {
     /// The run's story. Forks then follow what its steps wait for, and which items its puts add or remove.
     pub story: Option<&'a PlayedStory>,
     /// The requests of the whole branch.
@@ -71,7 +71,7 @@ impl Evidence {
         history: &History,
         now: SimTime,
         question: Question,
-        known: Known<'_>,
+        known: Precomputed<'_>,
     ) -> Option<Self> {
         let world = Rc::clone(history.world());
         let ledger = known.ledger.filter(|_| history.is_at_edge());
