@@ -39,11 +39,12 @@ impl ClientForms<'_> {
             return None;
         }
         let draft = self.editor.draft(client)?;
-        let is_plain = self.data_types().get(usize::from(client)) == Some(&DataType::Plain);
+        let item = self.editor.proposal(client, self.document.history())?;
+        let form = self.cache.borrow_mut().key_form(self.document.history(), client, &draft.key);
+        let is_plain = draft.data_type(&form) == DataType::Plain;
         let held = world.names().find_key(&draft.key).zip(world.clients().get(usize::from(client)));
         // With siblings in hand, Put asks what to do about them.
         let must_merge = held.is_some_and(|(key, it)| it.key_to_merge() == Some(key.id));
-        let item = self.editor.proposal(client, self.document.history())?;
         if is_plain && !must_merge { Some(item) } else { None }
     }
 

@@ -4,6 +4,7 @@ use crate::check::findings::Findings;
 use crate::depiction::{Depiction, LessonDepiction, SystemPanel};
 use crate::dynamo::policy::Policy;
 use crate::projection::DepictionCache;
+use crate::sim::command::Command;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -22,6 +23,8 @@ pub(in crate::app) struct Caches {
     pub depiction: RefCell<DepictionCache>,
     pub findings: RefCell<Findings>,
     pub system: RefCell<Option<(Policy, Rc<SystemPanel>)>>,
+    /// The command that Undo would take back, with its name. Every frame needs that.
+    pub undo: RefCell<Option<(Rc<Command>, Rc<str>)>>,
     /// The picture. The next change clears it.
     pub drawn: RefCell<Option<Rc<Depiction>>>,
     /// The card and highlights of a lesson.

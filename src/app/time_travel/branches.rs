@@ -6,7 +6,7 @@ use crate::app::open_run::OpenRun;
 use crate::app::time_travel::travel::Reviser;
 use crate::app::{BranchMsg, Tone};
 use crate::depiction::{BranchPanel, BranchRow};
-use crate::sim::history::BranchId;
+use crate::sim::history::{BranchId, Logged};
 use crate::text::{log, page};
 use std::rc::Rc;
 
@@ -24,13 +24,20 @@ pub fn branch_panel(run: &OpenRun, has_replaced_run: bool) -> BranchPanel {
     let undo = match run.editing().edit_to_undo() {
         Some(edit) => Some(Rc::clone(&edit.summary.name)),
         None if has_replaced_run => Some(log::new_run().into()),
-        None => last.map(|last| command_name(run.document.history(), last).into()),
+        None => last.map(|last| name_to_undo(run, last)),
     };
     BranchPanel {
         branches: run.document.history().branches().map(row).collect(),
         undo,
         redo: run.document.to_redo().map(|undone| Rc::clone(&undone.action)),
     }
+}
+
+fn name_to_undo(run: &OpenRun, last: &Logged) -> Rc<str> {
+    let mut cached = run.caches.undo.borrow_mut();
+    cached.take_if(|(command, _)| !Rc::ptr_eq(command, &last.command));
+    let named = || (Rc::clone(&last.command), command_name(run.document.history(), last).into());
+    Rc::clone(&cached.get_or_insert_with(named).1)
 }
 
 impl Reviser<'_> {
