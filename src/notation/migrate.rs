@@ -4,6 +4,7 @@
 
 use super::draft::Draft;
 use super::known::Role;
+use super::print::unmoved;
 use super::tokens::{
     Label, Token, has_words, labeled_line, retyped, split_comment, with_quoted, without_markers,
 };
@@ -23,8 +24,8 @@ pub(crate) fn migrated(text: &str, edition: Edition) -> String {
 
 /// Works like [`migrated`] for the text that a saved run keeps beside its `scenario` and its `story`.
 ///
-/// The run ends above the text's first bad line. If that line can be read now, it and those below it become comments, so that
-/// the run stays as it was and no line is lost.
+/// In the first edition, the run lacked the text's first bad line and those below it, and could have pressed steps instead. If
+/// those lines can be read now, they would seem to be removed rows. So what the run lacks is kept in comments.
 pub(super) fn migrated_beside(
     stored: &str,
     edition: Edition,
@@ -32,30 +33,63 @@ pub(super) fn migrated_beside(
     story: &Story,
 ) -> String {
     let text = migrated(stored, edition);
-    let waiting = (edition == Edition::First).then(|| first_unplayed(&text, scenario, story));
-    let Some(line) = waiting.flatten() else { return text };
+    if edition != Edition::First {
+        return text;
+    }
+    let reading = read(&text);
+    let rows = [story, &reading.story]
+        .map(|story| Vec::from_iter(story.steps().iter().map(|it| line_of(it, true))));
+    let [played, typed] = rows.each_ref().map(|it| Vec::from_iter(it.iter().map(String::as_str)));
+    let places = unmoved(&played, &typed);
+    let steps = places.iter().rposition(Option::is_some).map_or(0, |it| it + 1);
+    let lacking = lacking_lines(&reading, &places, scenario);
+    let (mut lines, mut rest) = (Vec::new(), text.split('\n'));
+    let end = first_unplayed(&text, &reading, scenario, steps).unwrap_or(usize::MAX);
+    for (number, line) in (1..end).zip(&mut rest) {
+        // A later line may refer to this one, so it stays until the text follows the run.
+        lines.extend(lacking.contains(&number).then(|| as_comment(line)));
+        lines.push(line.to_owned());
+    }
     let stored = stored.replace("\r\n", "\n");
-    let [lines, typed] = [&text, &stored].map(|it| Vec::from_iter(it.split(['\n', '\r'])));
-    let later = &typed[typed.len().saturating_sub(lines.len() + 1 - line)..];
-    let comments =
-        later.iter().map(|it| if has_words(it) { format!("# {it}") } else { (*it).to_owned() });
-    Vec::from_iter(lines[..line - 1].iter().map(|it| (*it).to_owned()).chain(comments)).join("\n")
+    let stored = Vec::from_iter(stored.split(['\n', '\r']));
+    let later = &stored[stored.len().saturating_sub(rest.count())..];
+    lines.extend(later.iter().map(|it| as_comment(it)));
+    lines.join("\n")
 }
 
-/// Returns the first line of `text` that the run lacks, if the run has all the steps above it.
-fn first_unplayed(text: &str, scenario: &Scenario, story: &Story) -> Option<usize> {
-    let (reading, steps) = (read(text), story.steps().len());
-    let rows = |story: &Story| Vec::from_iter(story.steps().iter().map(|it| line_of(it, true)));
-    if !rows(&reading.story).starts_with(&rows(story)) {
-        return None;
+fn as_comment(line: &str) -> String {
+    if has_words(line) { format!("# {line}") } else { line.to_owned() }
+}
+
+/// Returns the numbers of the lines with a step that has no place in the run, or with a teacher's line below such a step that
+/// `scenario` lacks.
+fn lacking_lines(reading: &Reading, places: &[Option<usize>], scenario: &Scenario) -> Vec<usize> {
+    let steps = reading.lines.iter().zip(places).filter(|it| it.1.is_none());
+    let mut numbers = Vec::from_iter(steps.map(|it| *it.0));
+    let first = numbers.first().copied().unwrap_or(usize::MAX);
+    for (number, line) in reading.teacher_lines.iter().filter(|it| it.0 > first) {
+        if !scenario.lines().iter().any(|it| it.label == line.label && it.text == line.text) {
+            numbers.push(*number);
+        }
     }
+    numbers
+}
+
+/// Returns the line of `text` from which on the run has nothing. `reading` is the text's, and the last of its steps that the
+/// run has is among the first `steps`.
+fn first_unplayed(
+    text: &str,
+    reading: &Reading,
+    scenario: &Scenario,
+    steps: usize,
+) -> Option<usize> {
     let has_same_cluster = |read: &Reading| {
         let [own, stored] = [&read.scenario, scenario].map(Scenario::setup);
         (&own.names.nodes, &own.preference, &own.network, own.policy.topology)
             == (&stored.names.nodes, &stored.preference, &stored.network, stored.policy.topology)
     };
     let next_step = reading.lines.get(steps).copied();
-    if has_same_cluster(&reading) {
+    if has_same_cluster(reading) {
         return next_step;
     }
     let setup_end = next_step.map_or(usize::MAX, |it| it - 1).min(LINK_SETTINGS_MAX);

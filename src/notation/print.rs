@@ -6,7 +6,7 @@ mod head;
 mod reprint;
 
 pub(crate) use head::{SetupPart, SetupTopic, setup_lines};
-pub(super) use reprint::{TimedActions, reprint};
+pub(super) use reprint::{TimedActions, reprint, unmoved};
 
 use super::steps::is_for_story;
 use super::{Reading, read};

@@ -208,7 +208,7 @@ fn comment_alone(line: &str) -> Option<String> {
 }
 
 /// Returns, for each line of `new`, its place in `old` if it's in their longest common subsequence.
-fn unmoved(old: &[&str], new: &[&str]) -> Vec<Option<usize>> {
+pub(in crate::notation) fn unmoved(old: &[&str], new: &[&str]) -> Vec<Option<usize>> {
     let mut common = vec![vec![0_usize; new.len() + 1]; old.len() + 1];
     for from in (0..old.len()).rev() {
         for to in (0..new.len()).rev() {

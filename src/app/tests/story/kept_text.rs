@@ -242,6 +242,27 @@ fn a_text_that_was_stored_beside_its_run_joins_it() {
 }
 
 #[test]
+fn lines_that_an_earlier_release_could_not_read_outlast_the_steps_pressed_after_them() {
+    let played = "3 nodes\nAlice puts 1 via A\n";
+    let unread = "Repair C\nAsk: What now?\nBob gets via B\nKill A\n";
+    // Pressed steps that differ from the waiting lines, or repeat one of them.
+    for pressed in ["", "Kill B\n", "Bob gets via B\n", "Kill C\nKill A\n"] {
+        let saved = typed(&[played, pressed].concat());
+        let mut file: serde_json::Value = serde_json::from_str(&saved.saved_run()).unwrap();
+        let story = &mut file["script"].as_array_mut().unwrap().last_mut().unwrap()["story"];
+        story["text"] = [played, unread].concat().into();
+        story.as_object_mut().unwrap().remove("edition").expect("an edition");
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenFile(file.to_string().into_bytes()));
+        let text = text_of(&mut model);
+        assert!(text.starts_with(played), "{text}");
+        assert!(unread.lines().all(|line| text.contains(line)), "{text}");
+        assert_eq!(model.history().fingerprint(), saved.history().fingerprint());
+        assert_eq!(typed(&text).history().fingerprint(), saved.history().fingerprint(), "{text}");
+    }
+}
+
+#[test]
 fn a_typed_view_is_shown_and_survives_an_edit_with_its_caption() {
     let text = "View: versions\nAlice puts 1\nCaption: One version # of x";
     let mut model = typed(text);
