@@ -48,7 +48,10 @@ impl Stage {
         sequence: &Sequence,
         causes: &'a [Cause],
     ) -> Vec<(&'a Cause, Point)> {
-        let (radius, mut taken) = (self.badge_radius(), Vec::new());
+        let radius = self.badge_radius();
+        // A lost message ends in a cross, which is often the very cause.
+        let crosses = sequence.arrows.iter().filter(|it| it.is_lost);
+        let mut taken = Vec::from_iter(crosses.map(|it| Area::around(it.head, radius, radius)));
         let place = |cause: &'a Cause| {
             let lanes = cause.places.iter().filter_map(|end| sequence.y_of(*end));
             let y = lanes.chain(sequence.lanes.iter().map(|(_, y)| *y)).next()?;

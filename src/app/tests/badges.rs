@@ -36,3 +36,30 @@ fn badges_cover_no_text_on_a_phone() {
     }
     assert!(badges > 0 && wrong.is_empty(), "{wrong:?}");
 }
+
+#[test]
+fn a_badge_leaves_the_cross_of_a_lost_message_in_sight() {
+    for node in ["B", "C"] {
+        for (width, height) in [(3_900, 3_320), (7_000, 4_200), (11_000, 6_800)] {
+            let story = format!(
+                "view=sequence&story=3 nodes, W = 1, R = 1, strict;x starts as 0;Alice puts 1 via A;Drop the write to {node};Bob gets via {node}"
+            );
+            let mut model = Model::new();
+            update(&mut model, FileMsg::OpenText(story));
+            model.resize_stage(Size { width, height });
+            update(&mut model, TimeMsg::JumpToEnd);
+            update(&mut model, WhyMsg::AskAboutStage);
+            run_forks(&mut model);
+            let why = model.run().overlays().why().expect("an explanation");
+            let stage = &model.depiction().stage;
+            let sequence = stage.sequence.as_ref().expect("the Sequence view");
+            let cross = sequence.arrows.iter().find(|it| it.is_lost).expect("a lost write").head;
+            let badges = stage.badges_on_events(sequence, &why.light.causes);
+            assert!(!badges.is_empty());
+            for (cause, at) in badges {
+                let distance = f64::from(cross.x - at.x).hypot(f64::from(cross.y - at.y));
+                assert!(distance > f64::from(stage.badge_radius()), "{} at {width}", cause.text);
+            }
+        }
+    }
+}
