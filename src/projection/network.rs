@@ -6,6 +6,7 @@ use crate::sim::latency::{Latency, LatencyKind};
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::world::World;
 use crate::text::page;
+use crate::text::terms::Terms;
 use std::rc::Rc;
 
 pub fn panel(world: &World, ends: Rc<[NamedEnd]>) -> NetworkPanel {
@@ -39,7 +40,7 @@ fn links(world: &World) -> Vec<LinkRow> {
     let mut rows: Vec<LinkRow> = Vec::new();
     for rule in &world.faults().rules {
         let (from, to) = (named(world, rule.from), named(world, rule.to));
-        let effect = Rc::from(page::link_effect(rule));
+        let effect = Rc::from(page::link_effect(rule, Terms::of_policy(&world.cluster().policy)));
         match rows.iter_mut().find(|row| row.from == from && row.to == to) {
             Some(row) => row.effects.push(effect),
             None => rows.push(LinkRow { from, to, effects: vec![effect] }),

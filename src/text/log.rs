@@ -54,7 +54,6 @@ pub(crate) use updates::*;
 pub(crate) use waits::*;
 
 use crate::depiction::{RequestKind, RequestOutcome};
-use crate::dynamo::message::MessageKind;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
 use crate::sim::flight::Loss;
@@ -468,10 +467,6 @@ pub fn reaps(node: &str, key: &str) -> String {
 
 pub fn reaped(node: &str, key: &str) -> String {
     format!("{node} purges the tombstone for {key}.")
-}
-
-pub const fn message(kind: MessageKind) -> &'static str {
-    kind.noun()
 }
 
 /// Returns the alt text of an exported image.

@@ -69,6 +69,8 @@ const PARTITION_LEADER: Terms =
     Terms { reads: ["strongly consistent read", "eventually consistent read"], ..LEADER };
 
 impl Terms {
+    pub const DYNAMO: &'static Self = &SIBLINGS;
+
     /// Returns the vocabulary of the system that resolves conflicts this way. `has_clock` tells the two systems with
     /// leaders apart. It's true for MySQL, which counts writes like a GTID set, and false for DynamoDB.
     fn of(resolution: Resolution, has_clock: bool) -> &'static Self {
@@ -91,7 +93,7 @@ impl Terms {
             .iter()
             .rev()
             .find_map(|op| Some(Self::of(op.resolution?, op.dot.is_some())))
-            .unwrap_or(&SIBLINGS)
+            .unwrap_or(Self::DYNAMO)
     }
 
     pub fn message(&self, kind: MessageKind) -> &'static str {

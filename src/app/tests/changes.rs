@@ -317,6 +317,19 @@ fn a_readers_cart_follows_the_change_its_undo_and_its_redo() {
 }
 
 #[test]
+fn a_link_s_rule_names_its_messages_in_the_terms_of_the_system() {
+    for (preset, noun) in [("mysql", "log entry"), ("cassandra", "hinted copy")] {
+        let link = serde_json::json!({"from": "A", "to": "B", "kind": "handoff", "drop": true});
+        let run = serde_json::json!({"version": 1, "cluster": {"preset": preset}, "script": [{"link": link}]});
+        let mut model = opened(run.to_string());
+        update(&mut model, TimeMsg::JumpToEnd);
+        assert!(model.depiction().network.links[0].effects[0].contains(noun), "{preset}");
+        let row = &model.run().outline().step_list().rows[0];
+        assert!(format!("{row:?}").contains(noun), "{row:?}");
+    }
+}
+
+#[test]
 fn a_menu_and_its_step_name_a_message_in_the_terms_of_the_system() {
     for (system, noun) in [("MySQL", "log entry"), ("Cassandra", "hinted copy")] {
         let mut model =

@@ -15,7 +15,11 @@ use crate::text::terms::Terms;
 use std::rc::Rc;
 
 /// Returns the log line and landmark kind for a new link rule.
-fn link_ruled(context: &EventContext<'_>, rule: &LinkRule) -> (String, Option<LandmarkKind>) {
+fn link_ruled(
+    context: &EventContext<'_>,
+    rule: &LinkRule,
+    terms: &Terms,
+) -> (String, Option<LandmarkKind>) {
     let (from, to) = (context.names.endpoint(rule.from), context.names.endpoint(rule.to));
     let kind = match rule.effect {
         LinkEffect::Hold => None,
@@ -24,7 +28,7 @@ fn link_ruled(context: &EventContext<'_>, rule: &LinkRule) -> (String, Option<La
             Some(LandmarkKind::Fault)
         }
     };
-    (log::link_ruled(from, to, rule), kind)
+    (log::link_ruled(from, to, rule, terms), kind)
 }
 
 /// Returns the log line for a kill or a crash. The line also says if a request's message was lost because its sender went
@@ -138,7 +142,7 @@ impl TraceIndex {
             Command::Heal => healed(log::healed().to_owned()),
             Command::HealEnds(ends) => healed(log::reunited(&context.ends(ends))),
             Command::Network(network) => fault(log::network_changed(network)),
-            Command::Link(rule) => link_ruled(context, rule),
+            Command::Link(rule) => link_ruled(context, rule, Terms::of_policy(&self.policy)),
             Command::ClearLink(from, to) => {
                 let (from, to) = (context.names.endpoint(*from), context.names.endpoint(*to));
                 healed(log::link_cleared(from, to))

@@ -1,7 +1,7 @@
 //! Chooses a command's form, and fills its slots.
 
 use super::values::{self, MessageWords, Style};
-use super::{Form, Slot};
+use super::{Form, Slot, Words};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::intent::Condition;
@@ -33,13 +33,15 @@ pub(crate) struct Phrase {
 #[derive(Clone, Debug)]
 pub(crate) struct Line {
     form: Form,
+    /// One of the form's wordings.
+    pattern: &'static str,
     slots: Vec<(Slot, String)>,
     details: Vec<Form>,
 }
 
 impl Line {
     pub fn new(form: Form) -> Self {
-        Self { form, slots: Vec::new(), details: Vec::new() }
+        Self { form, pattern: form.words().line, slots: Vec::new(), details: Vec::new() }
     }
 
     /// Fills a placeholder in the line with `text`, replacing any earlier text.
@@ -81,7 +83,7 @@ impl Line {
     }
 
     pub fn phrase(&self) -> Phrase {
-        let mut phrase = self.fill(self.form.words().line);
+        let mut phrase = self.fill(self.pattern);
         if phrase.subject.is_empty() {
             phrase.before.truncate(phrase.before.trim_end().len());
         }
@@ -117,6 +119,8 @@ pub(crate) struct Context<'a> {
     pub policy: Option<&'a Policy>,
     /// The network settings before a command changed them.
     pub network: Option<&'a Network>,
+    /// The words of the system that the command is for.
+    pub terms: &'static Terms,
     pub message: Option<MessageWords>,
     /// How much later a delayed message arrives.
     pub delay: SimDuration,
@@ -133,6 +137,7 @@ impl<'a> Context<'a> {
             style,
             policy: None,
             network: None,
+            terms: Terms::DYNAMO,
             message: None,
             delay: SimDuration::ZERO,
             change: None,
@@ -144,8 +149,9 @@ impl<'a> Context<'a> {
     /// Names the message that a command acts on, in the terms of the system that has `policy`.
     pub fn about(mut self, message: Option<MessageName>, policy: &Policy) -> Self {
         let name = |end| Some(Rc::clone(self.names.endpoint(end)));
+        self.terms = Terms::of_policy(policy);
         self.message = message.map(|it| MessageWords {
-            noun: Terms::of_policy(policy).message(it.kind),
+            noun: self.terms.message(it.kind),
             from: name(it.from),
             to: name(it.to),
             request: None,
@@ -167,7 +173,8 @@ impl<'a> Context<'a> {
     /// recorded.
     pub fn of_origin(step: &'a RecordedStep) -> Self {
         let context = Self::new(&step.origin.names, Style::Exact);
-        Self { policy: Some(&step.origin.policy), ..context }.of_step(step)
+        let policy = &step.origin.policy;
+        Self { policy: Some(policy), terms: Terms::of_policy(policy), ..context }.of_step(step)
     }
 
     /// Adds the details of `step` other than its command, such as its cart change or its message. If the user named only
@@ -337,7 +344,9 @@ impl<'a> Context<'a> {
         let mut line = match &seed.on {
             Some(nodes) if seed.timestamp_us != Seed::OLDEST_US => {
                 let form = if self.names_keys { Form::NewerSeedKey } else { Form::NewerSeed };
-                Line::new(form).with(Slot::Nodes, self.nodes(nodes))
+                let Words { line: plural, also: singular, .. } = form.words();
+                let pattern = if nodes.len() == 1 { singular[0] } else { plural };
+                Line { pattern, ..Line::new(form) }.with(Slot::Nodes, self.nodes(nodes))
             }
             _ => Line::new(Form::Seed),
         };
@@ -371,7 +380,7 @@ impl<'a> Context<'a> {
                 line(Form::SlowLink).with(Slot::Length, self.style.length(*by))
             }
             (LinkEffect::Drop, None) => line(Form::DropLink),
-            _ => line(Form::Link).with(Slot::Remark, page::link_effect(rule)),
+            _ => line(Form::Link).with(Slot::Remark, page::link_effect(rule, self.terms)),
         }
     }
 

@@ -1,10 +1,11 @@
 //! Log lines for network changes and hold-all.
 
-use super::{length, message};
+use super::length;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
 use crate::sim::latency::Latency;
 use crate::sim::setup::{Network, Probability};
+use crate::text::terms::Terms;
 use crate::time::SimDuration;
 
 pub fn network_changed(network: &Network) -> String {
@@ -70,8 +71,8 @@ pub(crate) fn catches_up(node: &str) -> String {
     format!("{node} catches up, and no longer lags.")
 }
 
-pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
-    let kind = rule.kind.map(|kind| format!(" ({} only)", message(kind))).unwrap_or_default();
+pub(crate) fn link_ruled(from: &str, to: &str, rule: &LinkRule, terms: &Terms) -> String {
+    let kind = rule.kind.map(|kind| format!(" ({} only)", terms.message(kind))).unwrap_or_default();
     let LinkConditions { latency, loss, duplicate } = match &rule.effect {
         LinkEffect::Travel(conditions) => conditions,
         LinkEffect::Usual => {

@@ -6,6 +6,7 @@ use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Probability;
 use crate::text::log;
+use crate::text::terms::Terms;
 use crate::time::SimDuration;
 
 /// The durations and labels of the Wait menu.
@@ -88,7 +89,7 @@ pub const fn link_change(change: LinkChange) -> &'static str {
     }
 }
 
-pub fn link_effect(rule: &LinkRule) -> String {
+pub(crate) fn link_effect(rule: &LinkRule, terms: &Terms) -> String {
     let effect = match &rule.effect {
         LinkEffect::Hold => "held".to_owned(),
         LinkEffect::Drop => "dropped".to_owned(),
@@ -104,7 +105,7 @@ pub fn link_effect(rule: &LinkRule) -> String {
         }
     };
     match rule.kind {
-        Some(kind) => format!("{effect} ({})", log::message(kind)),
+        Some(kind) => format!("{effect} ({})", terms.message(kind)),
         None => effect,
     }
 }

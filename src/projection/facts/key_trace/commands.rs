@@ -13,6 +13,7 @@ use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::world::World;
 use crate::text::page::pieces::BETWEEN_NOTES;
 use crate::text::page::sequence::{self as words, Incident, Intervention, remarks};
+use crate::text::terms::Terms;
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -127,7 +128,7 @@ impl Reader {
         }
         let mut remark = remarks::links(self.world.names(), &links, &rule.effect);
         if is_partial {
-            remark += &remarks::only_for(kind);
+            remark += &remarks::only_for(kind, Terms::of_policy(&self.world.cluster().policy));
         }
         self.remark(remark);
         self.changed_links = Some(ChangedLinks {

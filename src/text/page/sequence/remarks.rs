@@ -5,6 +5,7 @@ use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::{Knob, Policy, Quorum};
 use crate::sim::faults::LinkEffect;
 use crate::sim::names::Names;
+use crate::text::terms::Terms;
 use crate::text::{log, page};
 use crate::time::SimDuration;
 use std::rc::Rc;
@@ -81,8 +82,11 @@ pub(crate) fn links(names: &Names, links: &[[Endpoint; 2]], effect: &LinkEffect)
 
 /// Returns a suffix, such as " (some messages)", for a network fault that affects only some messages. `kind` is their kind,
 /// or `None` for several kinds.
-pub(crate) fn only_for(kind: Option<MessageKind>) -> String {
-    kind.map_or_else(|| " (some messages)".to_owned(), |it| format!(" ({} only)", log::message(it)))
+pub(crate) fn only_for(kind: Option<MessageKind>, terms: &Terms) -> String {
+    kind.map_or_else(
+        || " (some messages)".to_owned(),
+        |it| format!(" ({} only)", terms.message(it)),
+    )
 }
 
 /// Names the settings that changed, or returns `None` if none did. A quorum count also shows its old value, as in "R: 2 →
