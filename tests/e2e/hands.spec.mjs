@@ -112,8 +112,8 @@ storyEveryWay('keys', 'a kill is taken back and done again; branches are named, 
   await hand.press('branches');
   await hand.type('branch-name', 'All are up');
   await expect(page.locator('.branch-name')).toHaveText([/./, 'All are up']);
-  // A phone has scrolled, and axe would measure only the part of a target that shows below the top bar.
-  await page.evaluate(() => scrollTo(0, 0));
+  // On a phone, the key's handle has scrolled halfway under the top bar, and axe would measure only the half that shows.
+  await page.evaluate(() => scrollBy(0, -60));
   await axe(page);
   await targets(page, leastTarget(hand));
   await hand.press('branch-0');

@@ -60,8 +60,8 @@ async function moment(reader) {
   const shown = await reader.texts(['now', 'replicas'].map(named).join());
   const drawn = await reader.visit.read(() => {
     const picture = document.querySelector('.stage-picture').cloneNode(true);
-    // A piece flies in only if the user saw it arrive. It ends in the same place either way.
-    for (const piece of picture.querySelectorAll('.enters')) {
+    // A piece flies in, or makes way, only if the user saw the change. It ends in the same place either way.
+    for (const piece of picture.querySelectorAll('.enters, .glides, .glides-again')) {
       piece.removeAttribute('class');
       piece.style.cssText = '';
     }
